@@ -75,25 +75,7 @@
 //! `ui`, the default, builds the page. `full` adds the interpreter for the lab, [Rhai](https://rhai.rs); without it,
 //! the protocol `script` reports that its code cannot run.
 
-// Some items serve only the page. The build with it still reports those that nothing uses.
-#![cfg_attr(not(feature = "ui"), allow(dead_code, unused_imports))]
+pub use {check, lesson, lesson::share, protocol, scene, scene::picture, sim, text};
 
-pub mod protocol;
-pub mod sim;
-pub mod check;
-pub mod text;
-pub mod lesson;
-pub mod share;
-pub mod scene;
-pub mod picture;
-pub mod tools;
-#[cfg(feature = "worker")]
-pub mod worker;
-pub mod app;
-pub mod article;
-#[cfg(feature = "ui")]
-pub mod ui;
-
-// `cargo xtask` compiles this file as the page's program.
-#[cfg(feature = "ui")]
-pub use ui::main;
+#[cfg(feature = "full")]
+inventory::submit!(interpreter::COMPILER);

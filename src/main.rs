@@ -1,3 +1,7 @@
-//! The page as a program, for Trunk. `cargo xtask` compiles the library itself as that program.
+//! The page. It must not use the library `paxoscope`, which would link the interpreter.
 
-use paxoscope::main;
+mod ui;
+
+fn main() {
+    ui::start();
+}

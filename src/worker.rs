@@ -1,45 +1,49 @@
-//! Runs the requests of [`crate::tools`] in a Web Worker, or on the page's thread if no worker can start.
+//! The worker's module. It answers the requests of [`tools`], and so contains the searches and the interpreter.
 //!
-//! `static/worker.js` instantiates the page's own module in the worker.
+//! `static/worker.js` runs it in a Web Worker. If none can start, the page runs it on its own thread.
 
-use crate::tools::{BUILD, Begun, Job, Reply, begin, write_reply};
-use gloo_events::EventListener;
 use gloo_timers::callback::Timeout;
-use js_sys::Date;
+use js_sys::{Date, Function};
 use std::rc::Rc;
-use wasm_bindgen::JsCast;
-use web_sys::{DedicatedWorkerGlobalScope, MessageEvent};
+use tools::{Begun, Job, begin};
+use wasm_bindgen::prelude::*;
 
-/// Starts answering the page. Call this in a worker.
-pub fn start() {
+inventory::submit!(interpreter::COMPILER);
+
+fn main() {
     console_error_panic_hook::set_once();
-    let scope = || js_sys::global().unchecked_into::<DedicatedWorkerGlobalScope>();
-    let send = move |reply: &str| scope().post_message(&reply.into()).expect("a string can be posted");
-    let runner = Runner::new(100.0, send);
-    EventListener::new(&scope(), "message", move |event| {
-        runner.handle(&event.unchecked_ref::<MessageEvent>().data().as_string().unwrap_or_default());
-    })
-    .forget();
-    send(&write_reply(Reply::Ready(BUILD)));
 }
 
-/// Answers requests. A search runs in time slices, and ends when the runner is dropped.
-pub(crate) struct Runner {
+/// Answers requests. A search runs in time slices, and ends when the runner is freed.
+#[wasm_bindgen]
+pub struct Runner(Rc<Replies>);
+
+struct Replies {
     slice_ms: f64,
-    send: Box<dyn Fn(&str)>,
+    send: Function,
 }
 
+#[wasm_bindgen]
 impl Runner {
-    pub fn new(slice_ms: f64, send: impl Fn(&str) + 'static) -> Rc<Self> {
-        Rc::new(Runner { slice_ms, send: Box::new(send) })
+    #[wasm_bindgen(constructor)]
+    pub fn new(slice_ms: f64, send: Function) -> Self {
+        let runner = Runner(Rc::new(Replies { slice_ms, send }));
+        runner.0.send(&tools::write_reply(tools::Reply::Ready));
+        runner
     }
 
-    pub fn handle(self: &Rc<Self>, request: &str) {
+    pub fn handle(&self, request: &str) {
         match begin(request) {
-            Begun::Answered(Some(reply)) => (self.send)(&reply),
+            Begun::Answered(Some(reply)) => self.0.send(&reply),
             Begun::Answered(None) => {}
-            Begun::Job(job) => self.run_slice(job, Date::now()),
+            Begun::Job(job) => self.0.run_slice(job, Date::now()),
         }
+    }
+}
+
+impl Replies {
+    fn send(&self, reply: &str) {
+        self.send.call1(&JsValue::UNDEFINED, &reply.into()).expect("a string can be sent");
     }
 
     fn run_slice(self: &Rc<Self>, mut job: Box<Job>, started: f64) {
@@ -50,12 +54,12 @@ impl Runner {
             is_running = job.advance(STATES_PER_CLOCK_READING);
         }
         #[expect(clippy::cast_possible_truncation, clippy::cast_sign_loss, reason = "less than fifty days")]
-        (self.send)(&job.report((Date::now() - started) as u32));
+        self.send(&job.report((Date::now() - started) as u32));
         if is_running {
-            let runner = Rc::downgrade(self);
+            let replies = Rc::downgrade(self);
             Timeout::new(0, move || {
-                if let Some(runner) = runner.upgrade() {
-                    runner.run_slice(job, started);
+                if let Some(replies) = replies.upgrade() {
+                    replies.run_slice(job, started);
                 }
             })
             .forget();

@@ -1,4 +1,4 @@
-// Highlights a lesson file in the editor. It only colours the text; `src/lesson` decides what it means.
+// Highlights a lesson file in the editor. It only colours the text; `crates/lesson/src` decides what it means.
 
 /** @typedef {[RegExp, string][]} Rules Patterns, each with the name of its highlighting tag. */
 

@@ -1,4 +1,4 @@
-// Loads the module, and meanwhile shows the home page's text or the linked lesson's article (src/article/).
+// Loads the module, and meanwhile shows the home page's text or the linked lesson's article (crates/app/src/article/).
 // The module empties the body when it starts.
 
 const placeholder = document.querySelector(".placeholder") ?? document.createElement("div");
@@ -25,7 +25,7 @@ function stored(read) {
 }
 
 /**
- * Returns this site's version of a storage key, as `storage_scope` in src/app does.
+ * Returns this site's version of a storage key, as `storage_scope` in crates/app/src does.
  * @param {string} key
  */
 const scoped = (key) => `${key}@${new URL(".", location.href).pathname}`;
@@ -226,4 +226,6 @@ if (placeholder.isConnected && !isTooOld) {
   }).observe(document.body, { childList: true });
   showAddress();
 }
+// The module has started, but the lesson or language that it needs did not load.
+addEventListener("paxoscope-load-failed", showFailure);
 if (!isTooOld) startModule().catch(showFailure);

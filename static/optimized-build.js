@@ -1,7 +1,7 @@
-// Loads the optimized module that `cargo xtask serve` builds behind an unoptimized page, for the page's workers.
+// Follows the builds that `cargo xtask serve` finishes behind an unoptimized page: its worker, and then the optimized one.
 // src/ui/platform/optimized_build.rs reads the result. Published sites do not include this file.
 
-/** @typedef {{ status: "pending" | "unavailable" } | { status: "ready", bindings: string, module: string }} Report */
+/** @typedef {{ status: "pending" | "unavailable" | "ready", worker: string | null }} Report */
 
 const POLL_MS = 1000;
 
@@ -11,21 +11,20 @@ function announce(status) {
   dispatchEvent(new Event("optimizedbuild"));
 }
 
-async function load() {
+async function follow() {
   for (;;) {
     const response = await fetch("optimized-build.json");
     /** @type {Report} */
-    const report = await response.json();
-    if (report.status === "ready") {
-      const bindings = new URL(report.bindings, import.meta.url).href;
-      const module = await WebAssembly.compileStreaming(fetch(report.module));
-      Object.assign(window, { optimizedModule: [bindings, module] });
-      return announce("ready");
+    const { status, worker } = await response.json();
+    if (worker) {
+      document.querySelector("meta[name=worker]")?.remove();
+      document.head.insertAdjacentHTML("beforeend", worker);
     }
-    announce(report.status);
+    announce(status);
+    if (status === "ready") return;
     await new Promise((resolve) => setTimeout(resolve, POLL_MS));
   }
 }
 
-// If the server stops, the page keeps working with its own module.
-load().catch(() => announce("unavailable"));
+// If the server stops, the page keeps working with the worker that it has.
+follow().catch(() => announce("unavailable"));

@@ -26,6 +26,9 @@ const [bindings, worker, speakerPage, speakerStyle, speakerScript] = await Promi
 );
 const module = await unpack("module.wasm").arrayBuffer();
 
+const workerTag = /** @type {HTMLMetaElement} */ (document.querySelector("meta[name=worker]"));
+workerTag.dataset.bindings = moduleUrl(await unpack(workerTag.dataset.bindings ?? "").text());
+
 const workerUrl = blobUrl(worker, "text/javascript");
 window.Worker = class extends Worker {
   constructor() {

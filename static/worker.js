@@ -1,10 +1,14 @@
-// Starts the page's WebAssembly module in a worker. The page sends its bindings and the compiled module, so nothing is
-// downloaded or compiled twice.
+// Runs the worker's module (src/worker.rs). The page sends its bindings and the compiled module, so that several workers
+// share one download.
+
+const SLICE_MS = 100;
 
 /** @param {[string, WebAssembly.Module]} message */
 async function start([bindings, module]) {
-  const { default: init } = await import(bindings);
+  const { default: init, Runner } = await import(bindings);
   await init({ module_or_path: module });
+  const runner = new Runner(SLICE_MS, (/** @type {string} */ reply) => postMessage(reply));
+  addEventListener("message", ({ data }) => runner.handle(data));
 }
 
 addEventListener("message", ({ data }) => start(data).catch(reportError), { once: true });

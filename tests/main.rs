@@ -1,4 +1,4 @@
-//! The host tests, as one binary. Its folders mirror `src/`.
+//! The host tests, as one binary. Its folders mirror the crates.
 
 use paxoscope_test_support as common;
 

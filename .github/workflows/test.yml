@@ -30,7 +30,7 @@ jobs:
           - name: lints
             task: >-
               ci --keep-going --only format --only licenses --only lint-js --only lint --only lint-wasm
-              --only lint-default --only lint-core --only docs
+              --only docs
           # Type checks for macOS and Windows, and the command's tests under Wine.
           - name: systems
             task: ci --only systems --only wine

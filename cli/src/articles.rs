@@ -1,7 +1,7 @@
 //! Renders a site's reading edition on all cores.
 
 use anyhow::{Context, Result};
-use paxoscope::article::{ArticleFile, Edition};
+use app::article::{ArticleFile, Edition};
 use paxoscope_site::Site;
 use rayon::prelude::*;
 use resvg::tiny_skia::{Pixmap, Transform};

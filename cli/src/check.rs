@@ -134,7 +134,7 @@ fn read(file: &Path, stage: Option<LabStage>) -> Result<Setup> {
     if text.starts_with('{') && text.contains("\"paxoscope\"")
         || text.contains("#/run/") && !text.contains(char::is_whitespace)
     {
-        let run = paxoscope::tools::read_run(text).map_err(|error| anyhow!(error.words()))?;
+        let run = tools::read_run(text).map_err(|error| anyhow!(error.words()))?;
         // The run's own stage is ignored, or a student could choose to have handlers supplied.
         run.setup.script().context("the run contains no code")?.program().source().clone_into(&mut source);
     }

@@ -17,7 +17,7 @@ use paxoscope::protocol::Setup;
 use paxoscope::scene::{Lanes, Stretch, erratum_notice};
 use paxoscope::sim::{History, RandomSchedule, Schedule};
 use paxoscope::text::{ENGLISH, Terms, languages, say, set_language};
-use paxoscope::tools::read_run;
+use tools::read_run;
 
 use crate::arguments::Export;
 use crate::fenced_run::fenced_run;

@@ -2,8 +2,8 @@
 
 use anyhow::{Result, bail};
 use paxoscope::lesson::SourceInfo;
-use paxoscope::tools::read_run;
 use pulldown_cmark::{Event, Parser, Tag, TagEnd};
+use tools::read_run;
 
 /// Returns the run file, trace or link in the code blocks of a text that has no script of its own.
 pub fn fenced_run(text: &str) -> Result<Option<String>> {

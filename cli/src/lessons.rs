@@ -4,9 +4,9 @@ use crate::arguments::Lessons;
 use crate::course::CourseFolder;
 use anstream::println;
 use anyhow::Result;
-use paxoscope::app::lecture::LectureChecker;
-use paxoscope::app::warnings_of;
-use paxoscope::lesson::{BUILT_IN, BUILT_IN_STARTS, is_lecture, parse, pictures, references, report};
+use app::lecture::LectureChecker;
+use app::warnings_of;
+use paxoscope::lesson::{is_lecture, lesson_sources, parse, pictures, references, report, scenario_sources};
 use percent_encoding::percent_decode_str;
 use std::path::Path;
 use std::process::ExitCode;
@@ -23,8 +23,8 @@ pub fn run(options: &Lessons) -> Result<ExitCode> {
 }
 
 fn check_built_in() -> report::LessonReport {
-    let lessons = in_folder("lessons", BUILT_IN, report::check);
-    let scenarios = in_folder("starts", BUILT_IN_STARTS, report::check_starts);
+    let lessons = in_folder("lessons", &lesson_sources(), report::check);
+    let scenarios = in_folder("starts", &scenario_sources(), report::check_starts);
     join_reports(&lessons, &scenarios)
 }
 

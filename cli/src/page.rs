@@ -5,7 +5,7 @@ use crate::articles::{with_articles, with_articles_and_previews};
 use crate::course::{self, Audience, CourseFolder};
 use anstream::{eprintln, println};
 use anyhow::{Result, ensure};
-use paxoscope::article::Edition;
+use app::article::Edition;
 use paxoscope_site::Site;
 use paxoscope_site::serve::Server;
 use std::path::Path;

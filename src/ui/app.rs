@@ -1,11 +1,11 @@
 //! The root component. It owns the state, installs the hooks and selects the page.
 
 use super::components::common::node_names::Cast;
-use super::components::common::words::{leaf, localized};
 use super::components::shell::announcement::LiveRegion;
 use super::components::shell::banner::{Banner, BannerProps};
 use super::components::shell::class;
 use super::components::shell::crash::use_recovery;
+use super::components::shell::downloads::DownloadNotice;
 use super::components::shell::help::{HelpDialog, HelpProps};
 use super::components::shell::offline::update_note;
 use super::components::shell::preview::diagnostics;
@@ -13,7 +13,7 @@ use super::components::shell::problem::{key_hint, notice, problem_bar};
 use super::components::shell::rules::RulesCard;
 use super::components::shell::share::ShareDialog;
 use super::components::shell::tour::{TourHint, TourProps};
-use super::dispatch::{use_new_store, use_store};
+use super::dispatch::use_store;
 use super::hooks::address::{open_current_url, use_address};
 use super::hooks::class::{class_start, use_class};
 use super::hooks::deferred::use_deferred;
@@ -38,25 +38,24 @@ use super::pages::run::RunPage;
 use super::pages::section::SectionPage;
 use super::pages::what_if::WhatIfPage;
 use super::platform::document::site_catalogue;
-use super::platform::{document, dom, saved, storage, url};
+use super::platform::{document, dom, downloads, saved, storage, url};
 use super::store::{Dispatch, Language, StateProps, Store};
 use super::titles::{history_entry, page_identity, shows_presentation, title, trail};
-use crate::app::{
+use app::{
     AppState, DialogKind, LayoutChange, LocaleSource, Navigation, Page, PreferenceChange, Progress, Request,
     Section, Transfer, Work, merge_fields,
 };
-use crate::protocol::script::HAS_INTERPRETER;
-use crate::scene::causes::Why;
-use crate::sim::Restrictions;
-use crate::text::current_language;
+use scene::causes::Why;
+use sim::Restrictions;
 use std::rc::Rc;
+use text::current_language;
 use yew::prelude::*;
 
-/// The root component.
-#[component]
-pub fn App() -> Html {
-    let dispatch = use_new_store(initial_state);
-    html! { if let Some(dispatch) = dispatch { <Shell {dispatch} /> } }
+/// Replaces the body with the page, once there is something to show.
+pub fn start() {
+    Dispatch::start(initial_state, |dispatch| {
+        yew::Renderer::<Shell>::with_props(ShellProps { dispatch }).render();
+    });
 }
 
 #[derive(PartialEq, Properties)]
@@ -68,6 +67,7 @@ struct ShellProps {
 fn Shell(props: &ShellProps) -> Html {
     let dispatch = props.dispatch.clone();
     let store = use_store(&dispatch);
+    use_effect_with((), |()| downloads::prefetch());
     use_address(&store.0, history_entry(&store), &dispatch);
     use_lecture_files(&store, &dispatch);
     use_clock(&store.0, &dispatch);
@@ -126,6 +126,8 @@ fn Shell(props: &ShellProps) -> Html {
                 }
                 <div class="bars">
                     { problem_bar(&dispatch, state.problem.as_ref()) }{ expiry_warning }
+                    // The share dialog covers this, and shows its own.
+                    if state.dialog != Some(DialogKind::Share) { <DownloadNotice /> }
                     if let Some(view) = state.attempt() { <AttemptBar {view} /> }
                 </div>
                 { storage_warning }
@@ -213,15 +215,11 @@ fn CurrentPage(StateProps { state }: &StateProps) -> Html {
         }
         _ if actual.beat().is_some() => html! { <BeatPage state={actual.clone()} /> },
         Page::Section(_) => html! { <SectionPage state={state.clone()} /> },
-        // `static/reload.js` looks for this class.
-        Page::Sandbox(_) if state.page.is_lab() && !HAS_INTERPRETER => {
-            leaf("main", "home awaits-lab", leaf("p", "lead", localized("lab-pending")))
-        }
         _ if shows_presentation(state) => {
             html! { <PresentationPage state={state.clone()} deferred={deferred.clone()} /> }
         }
         Page::Lesson(_) if state.shows_article() => html! { <NotePage state={state.clone()} /> },
-        Page::Sandbox(_) if state.page.is_lab() && HAS_INTERPRETER => {
+        Page::Sandbox(_) if state.page.is_lab() => {
             html! { <LabPage state={state.clone()} deferred={deferred.clone()} /> }
         }
         Page::Lesson(_) | Page::Sandbox(_) => {

@@ -1,12 +1,15 @@
-//! Sends the components' requests to the reducer, and runs the student's code in a worker on the way.
+//! Sends the components' requests to the reducer. On the way, it waits for downloads and runs the student's code in a worker.
 
+use super::platform::dom;
+use super::platform::downloads::{self, Status};
 use super::platform::worker::{Requests, WorkerEvent, WorkerHandle};
 use super::store::Store;
-use crate::app::{AppState, InputQueue, QueueOutcome, Request};
-use crate::tools::Reply;
+use app::{AppState, InputQueue, QueueOutcome, Request};
 use gloo_timers::callback::Timeout;
-use std::cell::RefCell;
+use std::cell::{Cell, RefCell};
 use std::rc::{Rc, Weak};
+use text::{content, current_language};
+use tools::Reply;
 use yew::prelude::*;
 
 /// The worker is ended if it is silent for this long. A step normally takes a millisecond.
@@ -20,9 +23,17 @@ struct Dispatcher {
     queue: RefCell<InputQueue>,
     shown: RefCell<Option<Store>>,
     /// Renders the component that shows the state.
-    render: RefCell<UseForceUpdateHandle>,
+    render: RefCell<Option<UseForceUpdateHandle>>,
+    /// Is called with the first state.
+    mount: fn(Dispatch),
     worker: Rc<WorkerHandle>,
+    /// Repeats a message on the page's thread.
+    fallback: Rc<WorkerHandle>,
+    last_message: RefCell<Option<(u32, Rc<str>)>>,
     watchdog: RefCell<Option<Timeout>>,
+    is_downloading: Cell<bool>,
+    /// Whether a view may have rendered a stand-in for a missing file.
+    may_lack_content: Cell<bool>,
 }
 
 impl PartialEq for Dispatch {
@@ -32,69 +43,122 @@ impl PartialEq for Dispatch {
 }
 
 impl Dispatch {
+    /// Builds the first state, and then calls `mount`. That waits for the opened lesson, and for any code in the opened link.
+    pub fn start(first_state: fn() -> AppState, mount: fn(Dispatch)) {
+        let dispatcher = Rc::new_cyclic(|this: &Weak<Dispatcher>| {
+            let worker = || {
+                let this = this.clone();
+                WorkerHandle::new(move |event| {
+                    this.upgrade().iter().for_each(|dispatcher| dispatcher.hear(&event));
+                })
+            };
+            Dispatcher {
+                queue: RefCell::new(InputQueue::new(first_state)),
+                shown: RefCell::default(),
+                render: RefCell::default(),
+                mount,
+                worker: worker(),
+                fallback: worker(),
+                last_message: RefCell::default(),
+                watchdog: RefCell::default(),
+                is_downloading: Cell::default(),
+                may_lack_content: Cell::new(true),
+            }
+        });
+        dispatcher.run();
+        downloads::watch(move || dispatcher.follow_downloads()).forget();
+    }
+
     pub fn dispatch(&self, request: impl Into<Request>) {
         self.0.queue.borrow_mut().push(request.into());
         self.0.run();
     }
-}
 
-/// Creates the store. Returns its dispatcher once there is a state, which waits for any code in the opened link.
-#[hook]
-pub fn use_new_store(start: fn() -> AppState) -> Option<Dispatch> {
-    let render = use_force_update();
-    let dispatch = use_memo((), |()| {
-        let dispatcher = Rc::new_cyclic(|this: &Weak<Dispatcher>| {
-            let this = this.clone();
-            Dispatcher {
-                queue: RefCell::new(InputQueue::new(start)),
-                shown: RefCell::default(),
-                render: RefCell::new(render),
-                worker: WorkerHandle::new(move |event| {
-                    this.upgrade().iter().for_each(|dispatcher| dispatcher.hear(&event));
-                }),
-                watchdog: RefCell::default(),
-            }
-        });
-        dispatcher.advance();
-        Dispatch(dispatcher)
-    });
-    let has_state = dispatch.0.shown.borrow().is_some();
-    has_state.then(|| Dispatch::clone(&dispatch))
+    /// Repeats the failed downloads, and the requests that needed them.
+    pub fn retry_downloads(&self) {
+        downloads::retry();
+        let requests = self.0.queue.borrow_mut().take_postponed();
+        for request in requests {
+            self.dispatch(request);
+        }
+    }
+
+    pub fn dismiss_failed_downloads(&self) {
+        self.0.queue.borrow_mut().take_postponed();
+        downloads::dismiss_failures();
+    }
 }
 
 /// Returns the state, and makes every change render this component directly. On a slow device, Yew may handle further
 /// input between a parent and its child, so that a child would miss states.
 #[hook]
 pub fn use_store(dispatch: &Dispatch) -> Store {
-    dispatch.0.render.replace(use_force_update());
+    dispatch.0.render.replace(Some(use_force_update()));
     dispatch.0.shown.borrow().clone().expect("a dispatcher is handed out with its first state")
 }
 
 impl Dispatcher {
+    /// Works through the queue.
     fn run(self: &Rc<Self>) {
-        if self.advance() {
-            let render = self.render.borrow().clone();
+        let outcome = self.queue.borrow_mut().run(downloads::worker().is_some());
+        self.is_downloading.set(matches!(outcome, QueueOutcome::Fetch(_)));
+        match outcome {
+            QueueOutcome::Show(state) => {
+                self.watchdog.take();
+                self.show(state);
+            }
+            QueueOutcome::Ask(id, message) => {
+                self.start_watchdog();
+                self.last_message.replace(Some((id, message.into())));
+                self.worker.submit(self.requests(false));
+            }
+            QueueOutcome::Fetch(download) => match downloads::need(&download) {
+                Status::Pending => {}
+                // A finished download that still leaves the file missing would otherwise be awaited for ever.
+                Status::Done | Status::Failed(_) => self.postpone(),
+            },
+            QueueOutcome::Wait => {}
+        }
+    }
+
+    fn show(self: &Rc<Self>, state: Rc<AppState>) {
+        let is_first = self.shown.replace(Some(Store(state))).is_none();
+        let render = self.render.borrow().clone();
+        if is_first {
+            (self.mount)(Dispatch(Rc::clone(self)));
+        } else if let Some(render) = render {
             render.force_update();
         }
     }
 
-    /// Works through the queue. Returns whether there is a new state to show.
-    fn advance(self: &Rc<Self>) -> bool {
-        let outcome = self.queue.borrow_mut().run();
-        match outcome {
-            QueueOutcome::Show(state) => {
-                self.watchdog.take();
-                self.shown.replace(Some(Store(state)));
-                return true;
-            }
-            QueueOutcome::Ask(id, message) => {
-                self.start_watchdog();
-                let pending = vec![(id, message.into())];
-                self.worker.submit(Requests { pending, generation: 0, on_main_thread: false });
-            }
-            QueueOutcome::Wait => {}
+    fn postpone(self: &Rc<Self>) {
+        if self.queue.borrow_mut().postpone() {
+            self.run();
+        } else {
+            // `static/loading.js` still owns the page.
+            self.is_downloading.set(false);
+            dom::send_to_window("paxoscope-load-failed");
         }
-        false
+    }
+
+    fn follow_downloads(self: &Rc<Self>) {
+        if self.is_downloading.get() {
+            self.run();
+        }
+        let shown = self.shown.borrow().clone();
+        let lacked_content = self.may_lack_content.replace(!content::has_all_of(current_language()));
+        if let Some(shown) = shown.filter(|_| lacked_content && !self.may_lack_content.get()) {
+            // Components compare states by identity.
+            self.show(Rc::new(AppState::clone(&shown)));
+        }
+    }
+
+    fn requests(&self, on_main_thread: bool) -> Requests {
+        Requests {
+            pending: self.last_message.borrow().iter().cloned().collect(),
+            generation: 0,
+            on_main_thread,
+        }
     }
 
     fn hear(self: &Rc<Self>, event: &WorkerEvent<'_>) {
@@ -102,13 +166,12 @@ impl Dispatcher {
             WorkerEvent::Reply(Reply::Done(id, reply)) => self.queue.borrow_mut().receive(id, reply),
             // A worker has a smaller stack than the page. Unoptimized code can exhaust it within the lab's limits.
             WorkerEvent::Crashed(_) if self.worker.is_out_of_stack() => {
-                self.queue.borrow_mut().retry_without_worker();
+                return self.fallback.submit(self.requests(true));
             }
             WorkerEvent::Reply(Reply::Failed(..)) | WorkerEvent::Crashed(_) => {
                 self.queue.borrow_mut().give_up();
             }
-            WorkerEvent::Unavailable => self.queue.borrow_mut().do_without_worker(),
-            WorkerEvent::Reply(Reply::Ready(_) | Reply::Progress(..)) => return,
+            WorkerEvent::Unavailable | WorkerEvent::Reply(Reply::Ready | Reply::Progress(..)) => return,
         }
         self.run();
     }

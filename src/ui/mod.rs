@@ -27,14 +27,6 @@ pub fn start() {
     components::shell::crash::install_panic_hook();
     // Mounting empties the body, which holds the course.
     platform::document::site_catalogue();
-    yew::Renderer::<app::App>::new().render();
-}
-
-/// The entry point of the WebAssembly module, which runs both in the page and in its workers.
-pub fn main() {
-    if web_sys::window().is_some() {
-        start();
-    } else {
-        crate::worker::start();
-    }
+    platform::optimized_build::watch(platform::downloads::follow_new_worker).forget();
+    app::start();
 }

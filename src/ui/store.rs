@@ -2,9 +2,9 @@
 
 pub use super::dispatch::Dispatch;
 
-use crate::app::{AppState, Request, Session};
-use crate::scene::{Target, View};
-use crate::sim::MsgId;
+use app::{AppState, Request, Session};
+use scene::{Target, View};
+use sim::MsgId;
 use std::ops::Deref;
 use std::rc::Rc;
 use yew::prelude::*;
@@ -112,7 +112,7 @@ pub fn slot_attribute(slot: usize) -> AttrValue {
 
 /// Parses the output of [`target_attribute`].
 pub fn parse_target(attribute: &str) -> Option<Target> {
-    use crate::protocol::{Link, NodeId};
+    use protocol::{Link, NodeId};
     let (kind, rest) = attribute.split_at_checked(1)?;
     match kind {
         "m" => rest.parse().ok().map(|id| Target::Message(MsgId(id))),

@@ -1,10 +1,10 @@
 //! The title and heading of the current page.
 
 use super::platform::document::site_catalogue;
-use crate::app::lecture::LectureRoute;
-use crate::app::{AppState, Page, Sandbox, Section};
-use crate::text::Label as _;
-use crate::text::say;
+use app::lecture::LectureRoute;
+use app::{AppState, Page, Sandbox, Section};
+use text::Label as _;
+use text::say;
 
 /// Identifies a page for the browser's history. A lecture has one entry, and so has a detour.
 #[derive(Clone, PartialEq)]

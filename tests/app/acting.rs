@@ -2,7 +2,7 @@
 
 use crate::common::seeds;
 use crate::common::student::at;
-use paxoscope::app::{
+use app::{
     AppState, ClockAction, KeyHint, KeyPress, MessageAction, Playback, PresentationAction, Simulation,
     ViewChange, commands, hint_for, request_for,
 };
@@ -100,7 +100,7 @@ fn crash_in_a_lesson_leaves_it_playing_and_a_paused_run_stays_paused() {
 
 #[test]
 fn time_settings_close_on_play_and_on_a_new_run() {
-    for request in [Playback::Play.into(), paxoscope::app::Request::from(Simulation::NewRun)] {
+    for request in [Playback::Play.into(), app::Request::from(Simulation::NewRun)] {
         let mut state = at("#/sandbox");
         state.handle(ClockAction::TogglePanel);
         assert!(state.is_clock_open());

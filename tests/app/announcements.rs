@@ -1,6 +1,6 @@
 //! Screen reader announcements cover every step, read narration once, and give enough to answer each question.
 
-use paxoscope::app::{
+use app::{
     Announcement, AppState, LessonPage, Navigation, Page, Playback, Progress, Quiz, Request, Route,
     Simulation, ViewChange,
 };

@@ -1,7 +1,7 @@
 //! The answers to common questions, and their static pages.
 
-use paxoscope::app::{AppState, Navigation, Progress, Section};
-use paxoscope::article::Edition;
+use app::article::Edition;
+use app::{AppState, Navigation, Progress, Section};
 use paxoscope::lesson::Answer;
 use paxoscope::text::{in_language, languages};
 

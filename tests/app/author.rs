@@ -1,6 +1,6 @@
 //! The lesson editor: recording, typing, dropping files and sharing links.
 
-use paxoscope::app::{
+use app::{
     AppState, AuthorAction, Jump, Navigation, Page, Playback, Problem, Progress, Route, Section, Transfer,
     merge_drafts,
 };
@@ -21,7 +21,7 @@ fn write(state: &mut AppState, action: AuthorAction) {
     state.handle(action);
 }
 
-fn lesson(state: &AppState) -> &paxoscope::app::LessonPage {
+fn lesson(state: &AppState) -> &app::LessonPage {
     match &state.page {
         Page::Lesson(page) => page,
         other => panic!("not a lesson: {other:?}"),

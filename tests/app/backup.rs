@@ -2,7 +2,7 @@
 
 use super::presentation::opened;
 use crate::common::student::{backup, hear};
-use paxoscope::app::{AppState, Jump, LabAction, Navigation, Playback, Simulation, Stored, Transfer, Work};
+use app::{AppState, Jump, LabAction, Navigation, Playback, Simulation, Stored, Transfer, Work};
 
 const VOTES: &str = r#"{"7":[{"origin":"Prediction","wording":{"title":"T","text":"Q","options":["a"],"right":0},"link":null,
     "rounds":[{"id":7,"is_open":false,"ballots":null,"phones":[3],"hands":[0]}],"is_revealed":true,"is_watched":false}]}"#;

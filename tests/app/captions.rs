@@ -1,7 +1,7 @@
 //! What a caption keeps of a round or a wait.
 
 use crate::common::student::at;
-use paxoscope::app::{Playback, Transfer};
+use app::{Playback, Transfer};
 
 const FIVE_TIMED: &str = "servers: 5\nclients: 0\ndelays: 10; S1-S5 40\nheartbeat: 50";
 

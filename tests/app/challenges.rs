@@ -1,7 +1,7 @@
 //! The "Break it" challenges: each par is the shortest solution, impossible goals are unreachable, hints lead to par,
 //! and runs that exceed the limits do not count.
 
-use paxoscope::app::{
+use app::{
     AppState, CHALLENGES, ChallengeView, CheckAction, Navigation, Playback, Problem, Progress, Route,
     Simulation, ViewChange,
 };
@@ -10,8 +10,8 @@ use paxoscope::lesson::{Catalogue, decks};
 use paxoscope::protocol::{Role, Value};
 use paxoscope::share::parse_packed;
 use paxoscope::sim::{Event, World};
-use paxoscope::tools::{Begun, Reply, SearchReport, begin, parse_reply};
 use std::rc::Rc;
+use tools::{Begun, Reply, SearchReport, begin, parse_reply};
 
 fn act(state: &mut AppState, action: CheckAction) {
     state.handle(action);

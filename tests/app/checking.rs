@@ -1,13 +1,13 @@
 //! The model checker in the page: its requests to the worker, the reports, and their effect on the run.
 
-use paxoscope::app::{
+use app::{
     AppState, CheckAction, Jump, Navigation, Page, Playback, Problem, Progress, Request, Route, Simulation,
 };
 use paxoscope::check::Experiment;
 use paxoscope::protocol::Setup;
 use paxoscope::protocol::synod::Config;
 use paxoscope::share::{default_cluster, parse_packed, write_packed};
-use paxoscope::tools::{Begun, Reply, SearchReport, SearchState, WorkerRequest, begin, parse_reply};
+use tools::{Begun, Reply, SearchReport, SearchState, WorkerRequest, begin, parse_reply};
 
 fn sandbox(key: &str) -> AppState {
     let mut state = AppState::new(Progress::default());

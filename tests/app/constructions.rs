@@ -4,9 +4,9 @@ use crate::common::runs::scheduled_events;
 use crate::common::seeds;
 use crate::common::student::hear;
 use crate::common::student::{at, make};
-use paxoscope::app::construction::{BeatView, ConstructionAction, Places, RuleMark, Status};
-use paxoscope::app::lecture::{Clip, LectureAction};
-use paxoscope::app::{
+use app::construction::{BeatView, ConstructionAction, Places, RuleMark, Status};
+use app::lecture::{Clip, LectureAction};
+use app::{
     AppState, KeyPress, LayoutChange, Navigation, Playback, PresentationAction, Simulation, Transfer, Work,
     request_for,
 };

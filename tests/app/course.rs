@@ -1,7 +1,7 @@
 //! The pages under the home page, the Learn Paxos course and search.
 
 use crate::common::student::{at, page};
-use paxoscope::app::{LayoutChange, Navigation, PlayedLesson, Progress, Scores, Section};
+use app::{LayoutChange, Navigation, PlayedLesson, Progress, Scores, Section};
 use paxoscope::lesson::{Block, Catalogue, Inline, Item, library, start_library};
 use paxoscope::text::{Terms, set_language};
 use std::rc::Rc;
@@ -58,8 +58,8 @@ fn slugs() -> Vec<&'static str> {
         .lessons()
         .map(|entry| entry.slug)
         .filter(|slug| slug.starts_with("course-raft-"));
-    Catalogue::default()
-        .learning_path(&Progress::default())
+    Progress::default()
+        .learning_path(Catalogue::default())
         .iter()
         .map(|lesson| lesson.entry.slug)
         .chain(optional)
@@ -68,10 +68,10 @@ fn slugs() -> Vec<&'static str> {
 
 #[test]
 fn raft_lessons_are_optional() {
-    assert_eq!([Catalogue::default().learning_path(&Progress::default()).len(), slugs().len()], [24, 30]);
+    assert_eq!([Progress::default().learning_path(Catalogue::default()).len(), slugs().len()], [24, 30]);
     let next = |slug: &str| {
         let mut state = at(&format!("#/lesson/{slug}"));
-        state.handle(paxoscope::app::Jump::Last);
+        state.handle(app::Jump::Last);
         state.neighbour(true).map(|it| it.slug)
     };
     assert_eq!(next("course-raft-elections"), Some("course-raft-repair"));
@@ -102,7 +102,7 @@ fn every_lesson_has_a_task_and_three_questions_with_three_answers() {
             .zip(Catalogue::default().lessons().skip(1))
             .all(|(slug, entry)| slug == entry.slug)
     );
-    let path = Catalogue::default().learning_path(&Progress::default());
+    let path = Progress::default().learning_path(Catalogue::default());
     for (at, played) in played().iter().enumerate() {
         let tasks = played.lesson.parts.iter().flat_map(|part| &part.items).filter_map(Item::task).count();
         let questions = questions(played);

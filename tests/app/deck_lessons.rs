@@ -1,7 +1,7 @@
 //! The decks' lessons: which picture leads, and whether the words keep pace with it.
 
 use crate::common::student::{at, page};
-use paxoscope::app::{AppState, DiagramPlace, KeyPress, LayoutChange, Navigation, Playback, request_for};
+use app::{AppState, DiagramPlace, KeyPress, LayoutChange, Navigation, Playback, request_for};
 use paxoscope::lesson::Catalogue;
 use paxoscope::sim::Event;
 

@@ -1,8 +1,8 @@
 //! Answers follow their questions when a lecturer edits the course, in `grade` and in the page.
 
 use crate::common::student::{Student, act, in_course, page};
-use paxoscope::app::homework::{self, AnswerKey, Caveat, HandIn};
-use paxoscope::app::{AppState, CourseAction, Scores};
+use app::homework::{self, AnswerKey, Caveat, HandIn};
+use app::{AppState, CourseAction, Scores};
 use paxoscope::lesson::Syllabus;
 use serde_json::Value;
 

@@ -1,10 +1,10 @@
 //! The editor's caret and insertions, and custom lessons across a reload.
 
-use paxoscope::app::{
+use app::{
     AppState, AuthorAction, EditorAction, Jump, LessonPage, Navigation, Page, Playback, Progress, Transfer,
     merge_drafts,
 };
-use paxoscope::lesson::BUILT_IN;
+use paxoscope::lesson::lesson_sources;
 
 /// The heading is on line 7, and the script on lines 12 to 15.
 const SOURCE: &str = "---\ntitle: Mine\nproposers: A wants foo\nacceptors: x y z\n---\n\n## One\n\nAsk.\n\n\
@@ -63,7 +63,7 @@ fn step_follows_the_caret() {
 
 #[test]
 fn every_stop_of_the_built_in_lessons_has_a_line_that_leads_back_to_it() {
-    for (slug, source) in BUILT_IN.iter().step_by(7) {
+    for (slug, source) in lesson_sources().iter().step_by(7) {
         let mut state = editing(source);
         state.handle(Jump::Seek(page(&state).played.last_stop()));
         let (last, line) = (page(&state).stop, state.editor().and_then(|it| it.stop_line).expect(slug));

@@ -1,7 +1,7 @@
 //! The course's final test.
 
 use crate::common::student::at;
-use paxoscope::app::{CourseAction, ExamProblem, Progress, exam};
+use app::{CourseAction, ExamProblem, Progress, exam};
 use paxoscope::lesson::Catalogue;
 use paxoscope::text::set_language;
 use std::collections::BTreeSet;
@@ -12,8 +12,8 @@ fn answer(problem: &ExamProblem) -> &str {
 
 #[test]
 fn problems_have_distinct_answers_a_solution_and_a_lesson() {
-    let lessons: Vec<_> = Catalogue::default()
-        .learning_path(&Progress::default())
+    let lessons: Vec<_> = Progress::default()
+        .learning_path(Catalogue::default())
         .iter()
         .map(|lesson| lesson.entry.slug)
         .collect();

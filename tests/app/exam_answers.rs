@@ -5,7 +5,7 @@
 use crate::common::cases::setup;
 use crate::common::lessons::played;
 use crate::common::seeds;
-use paxoscope::app::{ExamProblem, exam};
+use app::{ExamProblem, exam};
 use paxoscope::check::{Property, judge};
 use paxoscope::protocol::synod::{self, Config};
 use paxoscope::protocol::{

@@ -1,6 +1,6 @@
 //! The home page and the lists under it.
 
-use paxoscope::app::{
+use app::{
     AppState, CHALLENGES, Jump, KeyPress, ListEntry, Navigation, Progress, Reading, Request, Route, Section,
     ViewChange, duel, request_for,
 };
@@ -15,10 +15,10 @@ use std::rc::Rc;
 #[test]
 fn every_lesson_is_in_the_course_a_deck_or_the_further_lessons() {
     let (catalogue, progress) = (Catalogue::default(), Progress::default());
-    let others = catalogue.other_lessons(&progress);
+    let others = progress.other_lessons(catalogue);
     let mut listed: Vec<&str> =
         others.iter().flat_map(|it| &it.lessons).filter_map(|it| it.route.slug()).collect();
-    listed.extend(catalogue.learning_path(&progress).iter().map(|lesson| lesson.entry.slug));
+    listed.extend(progress.learning_path(catalogue).iter().map(|lesson| lesson.entry.slug));
     listed.extend(
         catalogue.decks().flat_map(|deck| Construction::of(deck).stages).flat_map(|stage| stage.cases),
     );
@@ -30,7 +30,7 @@ fn every_lesson_is_in_the_course_a_deck_or_the_further_lessons() {
 
 #[test]
 fn starting_points_list_every_scenario_challenge_and_experiment_once() {
-    let groups = Catalogue::default().starting_points(&Progress::default());
+    let groups = Progress::default().starting_points(Catalogue::default());
     let routes = groups.iter().flat_map(|group| &group.starts).map(|start| &start.route);
     let mut listed: Vec<String> =
         routes.filter(|it| !matches!(it, Route::Sandbox(_))).map(Route::to_string).collect();
@@ -131,7 +131,7 @@ fn entry_shows_the_reading_progress_and_the_violated_property() {
     assert_eq!(entry("one-proposer").reading, Some(Reading::Done));
     assert_eq!(entry("attempt-1-shortest").fails, ["3 Durability (liveness)"]);
     let marshall = decks().iter().find(|deck| deck.key == "marshall").expect("a deck");
-    assert_eq!(catalogue.deck_progress(marshall, &state.progress).0, 1);
+    assert_eq!(state.progress.deck_progress(catalogue, marshall).0, 1);
 }
 
 #[test]

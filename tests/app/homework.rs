@@ -2,8 +2,8 @@
 
 use crate::common::student::{Student, act, at, at_task, page, take_course};
 use crate::common::student::{hear, in_course};
-use paxoscope::app::homework::{self, AnswerKey, Caveat, HandIn, HandInError, ItemMark, Marks};
-use paxoscope::app::{
+use app::homework::{self, AnswerKey, Caveat, HandIn, HandInError, ItemMark, Marks};
+use app::{
     AppState, CourseAction, LabAction, LabRecord, LocaleSource, Navigation, PreferenceChange, Scores,
     Transfer, Work, exam,
 };

@@ -1,7 +1,7 @@
 //! The lab: editing, checking, saving and sharing a student's code.
 
 use crate::common::student::at;
-use paxoscope::app::{
+use app::{
     AppState, DialogKind, Jump, LabAction, LabRecord, LabTab, LabView, Navigation, Playback, Transfer,
     ViewChange,
 };
@@ -11,7 +11,7 @@ use paxoscope::protocol::NodeId;
 use paxoscope::protocol::script::LabStage;
 use paxoscope::scene::node_panel;
 use paxoscope::sim::History;
-use paxoscope::tools::{Begun, Reply, begin, parse_reply};
+use tools::{Begun, Reply, begin, parse_reply};
 
 fn view(state: &AppState) -> LabView {
     state.lab_view().expect("the lab is open")
@@ -311,8 +311,8 @@ fn solution_costs_the_point_only_before_the_stage_has_passed() {
     for (has_passed, is_point_lost) in [(false, true), (true, false)] {
         let mut state = at("#/lab/promise");
         let record = serde_json::json!({ "promise": { "code": "// mine", "passed": has_passed } });
-        crate::common::student::hear(&mut state, paxoscope::app::Work::Lab, &record.to_string());
+        crate::common::student::hear(&mut state, app::Work::Lab, &record.to_string());
         state.handle(LabAction::Solve);
-        assert_eq!(state.work(paxoscope::app::Work::Lab).contains("solution_shown"), is_point_lost);
+        assert_eq!(state.work(app::Work::Lab).contains("solution_shown"), is_point_lost);
     }
 }

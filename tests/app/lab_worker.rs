@@ -1,24 +1,24 @@
 //! The page's input queue, which lets a worker run the student's code.
 
 use crate::common::student::at;
-use paxoscope::app::{
-    AppState, InputQueue, LabAction, Navigation, Playback, QueueOutcome, Request, Simulation,
+use app::{
+    AppState, Download, InputQueue, LabAction, Navigation, Playback, QueueOutcome, Request, Simulation,
 };
 use paxoscope::protocol::NodeId;
 use paxoscope::protocol::script::{Cause, LabStage};
 use paxoscope::scene::{Medium, StageLayout};
 use paxoscope::sim::{Event, RandomSchedule, Schedule, World};
-use paxoscope::tools::{Reply, answer, parse_reply};
 use std::rc::Rc;
+use tools::{Reply, answer, parse_reply};
 
 /// Answers the queue's messages until it has a state. Returns that and the number of messages.
 fn serve(queue: &mut InputQueue) -> (Rc<AppState>, usize) {
     let mut messages = 0;
     loop {
-        match queue.run() {
+        match queue.run(true) {
             QueueOutcome::Show(state) => return (state, messages),
             QueueOutcome::Ask(id, message) => reply(queue, id, &message),
-            QueueOutcome::Wait => panic!("every message has been answered"),
+            QueueOutcome::Wait | QueueOutcome::Fetch(_) => panic!("every message has been answered"),
         }
         messages += 1;
     }
@@ -103,9 +103,9 @@ fn rendering_makes_no_call_of_its_own() {
 fn step_whose_worker_is_ended_stops_only_its_node() {
     let mut queue = lab();
     queue.push(Simulation::Choose(1).into());
-    assert!(matches!(queue.run(), QueueOutcome::Ask(..)));
+    assert!(matches!(queue.run(true), QueueOutcome::Ask(..)));
     queue.push(Simulation::Do(Event::Crash(NodeId(2))).into());
-    assert!(matches!(queue.run(), QueueOutcome::Wait));
+    assert!(matches!(queue.run(true), QueueOutcome::Wait));
     queue.give_up();
     queue.push(Simulation::Choose(1).into());
     let (state, _) = serve(&mut queue);
@@ -120,7 +120,7 @@ fn typing_during_the_wait_shows_only_the_last_text() {
     let mut queue = lab();
     let text = |number| format!("{}// {number}", LabStage::Whole.solution());
     queue.push(edit(&text(1)));
-    let QueueOutcome::Ask(id, message) = queue.run() else { panic!("new code needs the worker") };
+    let QueueOutcome::Ask(id, message) = queue.run(true) else { panic!("new code needs the worker") };
     queue.push(edit(&text(2)));
     reply(&mut queue, id, &message);
     assert_eq!(*serve(&mut queue).0.lab_view().unwrap().source, text(2));
@@ -141,12 +141,32 @@ fn long_link_opens_with_few_messages() {
     assert!(messages < 10, "{messages}");
 }
 
+fn awaits_worker(queue: &mut InputQueue) -> bool {
+    matches!(queue.run(false), QueueOutcome::Fetch(Download::Worker))
+}
+
+fn open(address: &str) -> Request {
+    Navigation::Arrive(address.to_owned()).into()
+}
+
 #[test]
-fn code_runs_directly_if_no_worker_starts() {
-    let mut queue = InputQueue::new(|| at("#/sandbox?protocol=script"));
-    assert!(matches!(queue.run(), QueueOutcome::Ask(..)));
-    queue.do_without_worker();
+fn new_address_replaces_one_that_waits_for_the_worker() {
+    let mut queue = InputQueue::new(|| at("#/"));
+    queue.push(open("#/lab/whole"));
+    assert!(awaits_worker(&mut queue));
+    queue.push(open("#/lesson/course-problem/0"));
+    assert!(matches!(queue.run(false), QueueOutcome::Show(state) if state.page.lesson().is_some()));
+}
+
+#[test]
+fn failed_download_holds_up_no_later_input_and_can_be_retried() {
+    let mut queue = InputQueue::new(|| at("#/sandbox"));
+    queue.push(open("#/lab/whole"));
     queue.push(Playback::Step.into());
-    let (state, messages) = serve(&mut queue);
-    assert_eq!((world(&state).in_flight().len(), messages), (3, 0));
+    assert!(awaits_worker(&mut queue) && queue.postpone());
+    assert!(matches!(queue.run(false), QueueOutcome::Show(state) if world(&state).in_flight().len() == 3));
+    for request in queue.take_postponed() {
+        queue.push(request);
+    }
+    assert!(serve(&mut queue).0.page.is_lab());
 }

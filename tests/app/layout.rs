@@ -1,7 +1,7 @@
 //! Visibility of the page's panels.
 
 use super::presentation::opened;
-use paxoscope::app::{CheckAction, Navigation, PresentationAction, ViewChange};
+use app::{CheckAction, Navigation, PresentationAction, ViewChange};
 
 #[test]
 fn escape_closes_the_checker() {

@@ -1,6 +1,6 @@
 //! Parsing and printing the page's addresses.
 
-use paxoscope::app::{AppState, Navigation, Problem, Progress, Request, Route, Section};
+use app::{AppState, Navigation, Problem, Progress, Request, Route, Section};
 
 #[test]
 fn every_kind_of_address_round_trips() {
@@ -25,7 +25,7 @@ fn every_kind_of_address_round_trips() {
 fn location_tells_the_sections_apart() {
     let mut state = AppState::new(Progress::default());
     state.handle(Navigation::Arrive("#/scenarios".into()));
-    assert_eq!(state.route(), Route::Section(Section::Starts(paxoscope::app::StartKind::Scenarios)));
+    assert_eq!(state.route(), Route::Section(Section::Starts(app::StartKind::Scenarios)));
 }
 
 #[test]

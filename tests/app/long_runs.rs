@@ -1,12 +1,12 @@
 //! Opening and exporting long runs.
 
 use crate::common::runs::scheduled_events;
-use paxoscope::app::{AppState, ExportFormat, Problem, Progress, Request, ToolsAction, Transfer};
+use app::{AppState, ExportFormat, Problem, Progress, Request, ToolsAction, Transfer};
 use paxoscope::share::{FILE_MAX, Run, can_reopen_itf, parse_cluster, parse_itf, write_file, write_itf};
 use paxoscope::sim::{History, Schedule};
 use paxoscope::text::Terms;
-use paxoscope::tools::{Reply, answer, parse_reply};
 use std::rc::Rc;
+use tools::{Reply, answer, parse_reply};
 
 fn run(steps: usize) -> Run {
     let setup = Rc::new(parse_cluster("protocol=multi-paxos&clients=3&requests=9999").expect("a cluster"));

@@ -1,9 +1,7 @@
 //! Which gestures are animated, what the page shows meanwhile, and how long playback dwells.
 
 use super::presentation::opened;
-use paxoscope::app::{
-    AppState, Focus, Jump, LayoutChange, MessageAction, Playback, Request, Simulation, ViewChange,
-};
+use app::{AppState, Focus, Jump, LayoutChange, MessageAction, Playback, Request, Simulation, ViewChange};
 use paxoscope::protocol::{NodeId, Role};
 use paxoscope::scene::{GridWindow, PhaseKind, Target, card_offers, grid};
 use paxoscope::sim::Event;

@@ -6,15 +6,15 @@ use crate::common::seeds;
 use crate::common::stage::{LAPTOP, last};
 use crate::common::student::{Student, act, at, make};
 use crate::scene::unscripted::clusters;
-use paxoscope::app::{Actual, AppState, Jump, NodeViewAction, Playback, PossibleView, Simulation};
+use app::{Actual, AppState, Jump, NodeViewAction, Playback, PossibleView, Simulation};
 use paxoscope::check::possible::Case;
 use paxoscope::protocol::NodeId;
 use paxoscope::scene::Possibilities;
 use paxoscope::share::{Run, write_link};
 use paxoscope::sim::{Event, History, LocalHistory, RandomSchedule, Schedule};
 use paxoscope::text::Terms;
-use paxoscope::tools::{Begun, Reply, begin, parse_reply};
 use std::rc::Rc;
+use tools::{Begun, Reply, begin, parse_reply};
 
 fn history(state: &AppState) -> &History {
     &state.session().expect("a run").history

@@ -1,6 +1,6 @@
 //! Opening built-in lessons.
 
-use paxoscope::app::{
+use app::{
     AppState, LessonCache, Navigation, Page, Playback, PresenterReport, Problem, Progress, Route, Simulation,
 };
 use paxoscope::lesson::Catalogue;
@@ -37,7 +37,7 @@ fn saved() -> [(Route, String); 2] {
 #[test]
 fn resuming_beyond_the_end_opens_the_last_stop() {
     let progress = Progress { latest: Some(("duel".to_owned(), 100_000)), ..Progress::default() };
-    let (title, route) = Catalogue::default().resume(&progress).expect("a lesson to resume");
+    let (title, route) = progress.resume(Catalogue::default()).expect("a lesson to resume");
     assert_eq!(Some(title), Catalogue::default().find("duel").map(|entry| entry.title));
     let mut state = AppState::new(progress);
     state.handle(Navigation::Go(route));
@@ -92,7 +92,7 @@ fn every_lesson_plays_to_its_end_with_no_message_missing() {
     assert_eq!(
         done,
         Catalogue::default().lessons().filter(|entry| !entry.slug.starts_with("course-raft-")).count()
-            - Catalogue::default().learning_path(&state.progress).len(),
+            - state.progress.learning_path(Catalogue::default()).len(),
         "the course needs its tasks solved"
     );
 }

@@ -3,8 +3,8 @@
 use crate::common::seeds;
 use crate::common::student::hear;
 use crate::common::student::{Student, act, at, at_task, make, page};
-use paxoscope::app::homework::{self, AnswerKey, HandIn};
-use paxoscope::app::{
+use app::homework::{self, AnswerKey, HandIn};
+use app::{
     AppState, CourseAction, Jump, Navigation, Playback, Progress, Quiz, Reading, Request, Scores, Simulation,
     TaskAction, TaskStatus, Work,
 };
@@ -118,10 +118,7 @@ fn right_answers_get_full_marks_whatever_comes_between_them() {
         }
         browser.open(&format!("#/lesson/{}", lesson.slug));
         for Tab { state, .. } in &mut browser.tabs {
-            assert!(
-                state.first_lesson_score().is_some_and(paxoscope::app::Score::is_complete),
-                "seed {seed}"
-            );
+            assert!(state.first_lesson_score().is_some_and(app::Score::is_complete), "seed {seed}");
             assert!(state.progress.lessons.get(lesson.slug).is_some_and(|it| it.is_done), "seed {seed}");
             assert_eq!(graded(&key, state, lesson.slug), [lesson.items.len(); 2], "seed {seed}");
         }
@@ -130,11 +127,8 @@ fn right_answers_get_full_marks_whatever_comes_between_them() {
 
 #[test]
 fn stepping_stops_at_an_untried_question_or_task_and_says_why() {
-    let forward: [Request; 3] = [
-        Playback::Step.into(),
-        Playback::Play.into(),
-        Playback::RunTo(paxoscope::app::Goal::Decision).into(),
-    ];
+    let forward: [Request; 3] =
+        [Playback::Step.into(), Playback::Play.into(), Playback::RunTo(app::Goal::Decision).into()];
     for mut state in [at("#/lesson/course-problem/9"), at_task("phases")] {
         for _ in 0..5 {
             state.handle_input(Playback::Step);
@@ -158,7 +152,7 @@ fn stepping_stops_at_an_untried_question_or_task_and_says_why() {
 #[test]
 fn presenter_steps_past_questions() {
     let mut state = at("#/lesson/course-problem");
-    state.handle(paxoscope::app::PresentationAction::Present);
+    state.handle(app::PresentationAction::Present);
     for _ in 0..80 {
         state.handle_input(Playback::Step);
     }
@@ -195,8 +189,9 @@ fn stored_full_marks_finish_a_lesson() {
     let mut state = at("#/learn");
     let stored = r#"{"lessons":{"course-phases":{"0":"passed","1":"passed","2":"passed","3":"passed"},"course-duel":{"0":"passed"}}}"#;
     state.handle(CourseAction::Restore(Scores::from_json(stored)));
-    let done = Catalogue::default()
-        .learning_path(&state.progress)
+    let done = state
+        .progress
+        .learning_path(Catalogue::default())
         .into_iter()
         .filter(|lesson| lesson.reading == Reading::Done);
     assert_eq!(done.map(|lesson| lesson.entry.slug).collect::<Vec<_>>(), ["course-phases"]);

@@ -1,6 +1,6 @@
 //! Presentation mode: the lecturer's actions, control by a remote alone, and reports to the speaker's window.
 
-use paxoscope::app::{
+use app::{
     AppState, Jump, KeyPress, LessonPage, Navigation, Page, Playback, PlayedLesson, Pointer,
     PresentationAction, PresentationView, PresenterReport, Progress, Quiz, Request, Route, Simulation,
     TimeTab, request_for,

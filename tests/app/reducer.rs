@@ -1,6 +1,6 @@
 //! The reducer's effect on the application state, tested without the interface.
 
-use paxoscope::app::{
+use app::{
     AppState, Goal, Jump, LaneChange, Navigation, Page, Playback, Progress, Quiz, Request, Route, Simulation,
     TimeChange, ViewChange, first_sandbox, is_enabled,
 };
@@ -16,7 +16,7 @@ fn opened(hash: &str) -> AppState {
     state
 }
 
-fn lesson(state: &AppState) -> &paxoscope::app::LessonPage {
+fn lesson(state: &AppState) -> &app::LessonPage {
     match &state.page {
         Page::Lesson(page) => page,
         other => panic!("not a lesson: {other:?}"),
@@ -309,7 +309,7 @@ fn exploring_keeps_past_steps_and_drops_the_script() {
 #[test]
 fn duel_can_be_continued_from_its_lesson() {
     let mut state = opened("#/lesson/duel/4");
-    state.handle(Playback::Duel(paxoscope::app::DuelAnswer::KeepDuelling));
+    state.handle(Playback::Duel(app::DuelAnswer::KeepDuelling));
     assert!(state.session().expect("a run").is_playing);
     (0..300).for_each(|_| state.handle(Playback::Tick));
     let world = state.session().expect("a run").history.world();
@@ -344,7 +344,7 @@ fn actions_on_a_node_of_another_run_are_ignored() {
         Request::Simulation(Simulation::Apply(Verb::Crash, Some(Target::Node(gone)))),
         Request::Simulation(Simulation::Apply(Verb::Crash, None)),
         Request::Simulation(Simulation::Do(Event::Crash(gone))),
-        Request::NodeView(paxoscope::app::NodeViewAction::SeeAs(Some(gone))),
+        Request::NodeView(app::NodeViewAction::SeeAs(Some(gone))),
         Request::View(ViewChange::Highlight(Some(Target::Node(gone)))),
         Request::Time(TimeChange::Lane(gone, LaneChange::Toggle)),
         Request::Time(TimeChange::Lane(gone, LaneChange::Up)),
@@ -358,7 +358,7 @@ fn actions_on_a_node_of_another_run_are_ignored() {
 
 #[test]
 fn next_keeps_up_the_guided_duel_and_each_answer_ends_it_in_its_own_way() {
-    use paxoscope::app::DuelAnswer;
+    use app::DuelAnswer;
     use paxoscope::protocol::Phase;
     let answers =
         [(DuelAnswer::BackOff, "y", Phase::Chosen), (DuelAnswer::OneRetries, "x", Phase::Accepting)];

@@ -1,6 +1,6 @@
 //! Worker requests: sending them, applying the responses, and recovering from failures.
 
-use paxoscope::app::{
+use app::{
     AppState, DialogKind, ExportFormat, Jump, Navigation, Page, Playback, Problem, Progress, Request, Route,
     RunsAction, Section, Simulation, ToolsAction, Transfer, ViewChange, first_sandbox, merge_changed,
 };
@@ -8,8 +8,8 @@ use paxoscope::check::spec::TlcFile;
 use paxoscope::picture::{Form, Motif, Subject, Theme, Wanted, export_grid};
 use paxoscope::share::write_file;
 use paxoscope::sim::MomentId;
-use paxoscope::tools::{Reply, answer, parse_reply};
 use std::rc::Rc;
+use tools::{Reply, answer, parse_reply};
 
 /// Returns a sandbox after two steps.
 fn sandbox() -> AppState {

@@ -3,7 +3,7 @@
 use super::presentation::opened;
 use crate::common::runs::tree;
 use crate::common::student::make;
-use paxoscope::app::{
+use app::{
     AppState, Jump, LayoutChange, MessageAction, Playback, PresentationAction, Request, Simulation,
     TimeChange, ViewChange,
 };

@@ -1,7 +1,7 @@
 //! Running to a goal and back, typed goals, and editing the tree of runs.
 
 use crate::common::two;
-use paxoscope::app::{
+use app::{
     AppState, Goal, Jump, Navigation, Page, Playback, Problem, Progress, Route, RunsAction, Simulation,
     ViewChange,
 };
@@ -66,7 +66,7 @@ fn back_reverts_a_whole_run_to_a_goal_only_immediately_after_it() {
     state.handle(Playback::RunTo(Goal::Decision));
     let reached = at(&state);
     assert!(reached > 5);
-    state.handle(ViewChange::ToggleDialog(paxoscope::app::DialogKind::Help));
+    state.handle(ViewChange::ToggleDialog(app::DialogKind::Help));
     state.handle(ViewChange::Close);
     state.handle(Jump::Back);
     assert_eq!((at(&state), history(&state).line().len()), (1, reached + 1), "the steps are kept");
@@ -300,7 +300,7 @@ fn two_selected_runs_are_shown_side_by_side() {
     state.handle(Jump::Seek(2));
     state.handle(Simulation::Do(Event::Drop(MsgId(1))));
     let other = history(&state).cursor();
-    let compared = |state: &AppState| state.session().and_then(paxoscope::app::Session::compared);
+    let compared = |state: &AppState| state.session().and_then(app::Session::compared);
     state.handle(RunsAction::Compare(one));
     assert_eq!(compared(&state), None);
     state.handle(RunsAction::Compare(other));

@@ -1,6 +1,6 @@
 //! Saving runs in the browser's storage, and restoring them.
 
-use paxoscope::app::{
+use app::{
     AppState, Jump, Navigation, Playback, Progress, Request, Route, RunsAction, Simulation, Transfer,
     first_sandbox, merge_changed,
 };
@@ -240,7 +240,7 @@ fn change_of_settings_keeps_every_branch() {
         let Ok(Route::Sandbox(setup)) = format!("#/sandbox?{query}").parse::<Route>() else {
             panic!("{query}")
         };
-        state.handle(paxoscope::app::Simulation::Reconfigure(setup));
+        state.handle(app::Simulation::Reconfigure(setup));
         assert_eq!(shape(&state), before, "{query}");
         assert_eq!(shape(&reloaded(&state)), before, "{query}");
     }

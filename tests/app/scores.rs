@@ -1,7 +1,7 @@
 //! Feedback on answers, scores, and the review of missed questions.
 
 use crate::common::student::{Student, act, at, page, take_course};
-use paxoscope::app::{
+use app::{
     AppState, CourseAction, Jump, MessageAction, Navigation, Playback, PresentationAction, Progress, Quiz,
     Reading, Request, Scores, Section, Simulation, TaskAction, TaskStatus,
 };
@@ -11,16 +11,18 @@ use proptest::prelude::RngExt;
 use proptest::test_runner::{RngAlgorithm, TestRng};
 
 fn finished(state: &AppState) -> usize {
-    Catalogue::default()
-        .learning_path(&state.progress)
+    state
+        .progress
+        .learning_path(Catalogue::default())
         .iter()
         .filter(|lesson| lesson.reading == Reading::Done)
         .count()
 }
 
 fn total(state: &AppState) -> (u32, u32, u32) {
-    let score: paxoscope::app::Score = Catalogue::default()
-        .learning_path(&state.progress)
+    let score: app::Score = state
+        .progress
+        .learning_path(Catalogue::default())
         .iter()
         .map(|lesson| lesson.score(state.scores()))
         .sum();
@@ -41,8 +43,9 @@ fn wrong_answers_finish_nothing_and_all_come_back() {
     let (passed, missed, all) = total(&state);
     assert_eq!((finished(&state), passed, missed), (0, 0, all));
     assert!(
-        Catalogue::default()
-            .learning_path(&state.progress)
+        state
+            .progress
+            .learning_path(Catalogue::default())
             .iter()
             .all(|lesson| !lesson.is_ahead(state.scores()))
     );
@@ -86,7 +89,7 @@ fn lessons_finished_in_an_earlier_version_stay_finished() {
                    ["course-phases",{"stop":7,"done":false}]]}"#;
     let mut state = AppState::new(Progress::from_storage(json, ""));
     state.handle(Navigation::Arrive("#/lesson/course-problem/9".to_owned()));
-    let path = Catalogue::default().learning_path(&state.progress);
+    let path = state.progress.learning_path(Catalogue::default());
     assert_eq!(finished(&state), 4, "three lessons replace course-attempts");
     assert_eq!(path[5].route.to_string(), "#/lesson/course-phases/7");
 }
@@ -148,7 +151,7 @@ fn consequence_plays_from_the_mistake_to_the_damage() {
 #[test]
 fn takeaway_is_hidden_until_the_last_question_is_answered() {
     let mut state = at("#/lesson/course-ballots");
-    state.handle(paxoscope::app::Jump::Last);
+    state.handle(app::Jump::Last);
     let shows_it = |state: &AppState| state.narration().iter().any(|it| it.plain().starts_with("Takeaway"));
     assert!(!shows_it(&state) && !state.narration().is_empty());
     state.handle(Simulation::Choose(1));
@@ -178,7 +181,7 @@ fn gesture(state: &AppState, rng: &mut TestRng) -> Request {
 fn item_is_missed_only_if_it_was_open_and_answered_or_skipped() {
     let (mut rng, mut misses) = (TestRng::deterministic_rng(RngAlgorithm::ChaCha), 0);
     for slug in
-        Catalogue::default().learning_path(&Progress::default()).iter().flat_map(|it| [it.entry.slug; 4])
+        Progress::default().learning_path(Catalogue::default()).iter().flat_map(|it| [it.entry.slug; 4])
     {
         let mut state = at(&format!("#/lesson/{slug}"));
         for _ in 0..80 {
@@ -220,7 +223,7 @@ fn gesture_that_solves_a_task_stops_there() {
 #[test]
 fn retry_shuffles_the_options_and_keeps_the_first_attempt() {
     let mut state = after_wrong_answer();
-    state.handle(Navigation::Go(paxoscope::app::Route::Section(Section::LEARN)));
+    state.handle(Navigation::Go(app::Route::Section(Section::LEARN)));
     state.handle(CourseAction::Review);
     let (item, question) = page(&state).open_question().unwrap();
     let order = state.option_order().of(item, question.choices.len());

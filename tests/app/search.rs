@@ -1,11 +1,11 @@
 //! The search.
 
-use paxoscope::app::{AppState, Navigation, Page, Progress, Route};
+use app::{AppState, Navigation, Page, Progress, Route};
 use paxoscope::lesson::{Catalogue, Item, SceneKind, scenes};
 use paxoscope::text::in_language;
 
 fn addresses(query: &str) -> Vec<String> {
-    Catalogue::default().search(query).iter().map(|entry| entry.route.to_string()).collect()
+    app::search(Catalogue::default(), query).iter().map(|entry| entry.route.to_string()).collect()
 }
 
 /// Returns the queries that lack a fitting answer among their first three results. Each line has a query, a tab, and the
@@ -77,7 +77,7 @@ fn hit_opens_at_the_step_that_shows_its_quote() {
         [("en", "scout commander"), ("en", "induction"), ("en", "heartbeat"), ("de", "Induktion")]
     {
         in_language(language, || {
-            for hit in Catalogue::default().search(query) {
+            for hit in app::search(Catalogue::default(), query) {
                 let (Route::Lesson { stop, .. }, Some(quote)) =
                     (&hit.route, hit.summary.strip_prefix(['“', '„']))
                 else {
@@ -102,7 +102,7 @@ fn hit_opens_at_the_step_that_shows_its_quote() {
 #[test]
 fn lesson_is_found_by_the_id_of_each_scene_that_it_covers() {
     for scene in scenes().iter().filter(|scene| scene.kind == SceneKind::Executable) {
-        let lessons = Catalogue::default().search_lessons(scene.id);
+        let lessons = app::search_lessons(Catalogue::default(), scene.id);
         assert!(lessons.iter().any(|lesson| lesson.scenes().any(|id| id == scene.id)), "{}", scene.id);
     }
 }

@@ -1,12 +1,12 @@
 //! The slides of a presented lesson: continued text, conclusions and groups of steps.
 
 use super::presentation::opened;
-use paxoscope::app::{AppState, Jump, Page, Playback, PresentationAction, ViewChange};
+use app::{AppState, Jump, Page, Playback, PresentationAction, ViewChange};
 use paxoscope::scene::Size;
 
 fn presented(hash: &str) -> AppState {
     let mut state = opened(hash);
-    state.handle(paxoscope::app::Request::Presentation(PresentationAction::Present));
+    state.handle(app::Request::Presentation(PresentationAction::Present));
     state
 }
 

@@ -1,7 +1,7 @@
 //! Which controls the stage offers, and what the header's and the home page's buttons do.
 
 use crate::common::student::{at, at_task, make};
-use paxoscope::app::{AppState, DuelHint, LayoutChange, MessageAction, Navigation, Playback, Simulation};
+use app::{AppState, DuelHint, LayoutChange, MessageAction, Navigation, Playback, Simulation};
 use paxoscope::protocol::{NodeId, Role};
 use paxoscope::scene::{BallotPhase, next_action, step_phase};
 use paxoscope::sim::Event;

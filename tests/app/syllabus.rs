@@ -2,7 +2,7 @@
 
 use super::presentation::press;
 use crate::common::student::in_course;
-use paxoscope::app::{Jump, LocaleSource, Page, Playback, PreferenceChange, Progress};
+use app::{Jump, LocaleSource, Page, Playback, PreferenceChange, Progress};
 use paxoscope::lesson::{Catalogue, Syllabus};
 
 fn source(title: &str) -> String {
@@ -41,7 +41,7 @@ fn lessons_follow_each_other_in_the_order_of_the_course() {
         state.handle(Playback::Step);
         assert_eq!(state.address(), next);
     }
-    let view = state.catalogue.syllabus_view(&state.progress).expect("a course");
+    let view = state.progress.syllabus_view(state.catalogue).expect("a course");
     // `bank` has questions, which were not answered.
     assert_eq!(
         (view.read, view.next.map(|next| next.to_string())),
@@ -68,7 +68,7 @@ fn own_lesson_replaces_a_built_in_one_in_every_language() {
 #[test]
 fn search_lists_the_course_first() {
     let catalogue = Catalogue::new(course(None));
-    let results = catalogue.search("quorum");
+    let results = app::search(catalogue, "quorum");
     assert_eq!(results[0].route.slug(), Some("week1"));
     assert!(results.iter().any(|entry| entry.route.to_string() == "#/questions/why-a-majority"));
 }
@@ -81,9 +81,9 @@ fn lessons_that_are_left_out_are_not_listed_but_still_open() {
         catalogue.lessons().map(|entry| entry.slug).collect::<Vec<_>>(),
         ["week1", "duel", "agents", "bank"]
     );
-    let listed: u32 = catalogue.decks().map(|deck| catalogue.deck_progress(deck, &progress).1).sum();
-    assert!(catalogue.other_lessons(&progress).is_empty() && catalogue.answers().next().is_none());
-    assert_eq!((listed, catalogue.learning_path(&progress).len()), (1, 0));
+    let listed: u32 = catalogue.decks().map(|deck| progress.deck_progress(catalogue, deck).1).sum();
+    assert!(progress.other_lessons(catalogue).is_empty() && catalogue.answers().next().is_none());
+    assert_eq!((listed, progress.learning_path(catalogue).len()), (1, 0));
     assert_eq!(in_course(course(Some(&["agents"])), "#/lesson/quorums/1").problem, None);
 }
 

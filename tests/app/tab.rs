@@ -1,7 +1,7 @@
 //! Tab state that survives a reload.
 
 use super::presentation::opened;
-use paxoscope::app::{AppState, CHALLENGES, CheckAction, PresenterReport, Quiz};
+use app::{AppState, CHALLENGES, CheckAction, PresenterReport, Quiz};
 
 fn reloaded(state: &AppState) -> AppState {
     let mut after = opened(&state.address());

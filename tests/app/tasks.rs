@@ -1,7 +1,7 @@
 //! Solving a lesson's tasks, and making its scripted moves by hand.
 
 use crate::common::student::{at, at_task, make, page};
-use paxoscope::app::{
+use app::{
     AppState, CourseAction, Jump, MessageAction, Playback, Problem, Scores, Simulation, TaskAction,
     TaskStatus, is_enabled,
 };
@@ -38,7 +38,7 @@ fn any_route_to_the_goal_solves_a_task() {
 
 #[test]
 fn move_after_any_scripted_solution_keeps_the_task_solved() {
-    for lesson in Catalogue::default().learning_path(&paxoscope::app::Progress::default()) {
+    for lesson in app::Progress::default().learning_path(Catalogue::default()) {
         let mut state = at_task(lesson.entry.slug.trim_start_matches("course-"));
         while status(&state) != TaskStatus::Solved {
             let page = page(&state);
@@ -88,10 +88,10 @@ fn forbidden_moves_are_refused_until_the_task_is_solved() {
 #[test]
 fn exploring_from_a_task_lifts_its_restrictions_and_earns_nothing() {
     let mut state = at_task("phases");
-    state.handle(paxoscope::app::Navigation::Explore);
+    state.handle(app::Navigation::Explore);
     make(&mut state, "crash A1; P2 prepares 2; P2>A2 prepare; P2>A3 prepare");
     assert_eq!((&state.problem, state.task()), (&None, None));
-    state.handle(paxoscope::app::Navigation::Return);
+    state.handle(app::Navigation::Return);
     assert_eq!((status(&state), passed(&state)), (TaskStatus::New, 0));
 }
 
@@ -177,7 +177,7 @@ fn order_that_changes_the_outcome_leaves_the_lesson() {
     let source = "---\ntitle: T\nproposers: P wants x; Q wants y\nacceptors: A\n---\n\
                   ```run\nP prepares\nQ prepares\ndeliver prepare P -> A\ndeliver prepare Q -> A\n```\n";
     let mut state = at("#/");
-    state.handle(paxoscope::app::Transfer::Import(source.into()));
+    state.handle(app::Transfer::Import(source.into()));
     make(&mut state, "Q prepares 2; P prepares 1");
     assert_eq!((page(&state).stop, page(&state).follows_script()), (2, true));
     make(&mut state, "Q>A prepare; P>A prepare");

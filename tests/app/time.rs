@@ -1,12 +1,10 @@
 //! The clock on the stage, the tasks of the timed lessons, and the page with a thousand runs.
 
 use crate::common::student::{Student, act, at, make};
-use paxoscope::app::{
-    AppState, ClockAction, Jump, MeasurementAction, Navigation, Playback, Simulation, TaskStatus,
-};
+use app::{AppState, ClockAction, Jump, MeasurementAction, Navigation, Playback, Simulation, TaskStatus};
 use paxoscope::protocol::NodeId;
 use paxoscope::sim::{Distribution, Event, Measurement, Time, World};
-use paxoscope::tools::{Begun, Reply, begin, parse_reply};
+use tools::{Begun, Reply, begin, parse_reply};
 
 fn world(state: &AppState) -> &World {
     state.session().expect("a run").history.world()
@@ -96,7 +94,7 @@ fn wait_stops_where_the_task_ends() {
     let solution = crate::common::student::page(&state).played.run.events.clone();
     let position = state.session().expect("a run").history.position();
     for request in &solution[position..][..2] {
-        state.handle(paxoscope::app::Simulation::Do(request.clone()));
+        state.handle(app::Simulation::Do(request.clone()));
     }
     assert!(is_solved_after_waiting(state.clone(), Time::ms(500)));
     state.handle(ClockAction::Wait(Time::ms(500)));

@@ -1,6 +1,6 @@
 //! The first-visit tour: following its hints completes it, and it is shown only once.
 
-use paxoscope::app::{
+use app::{
     AppState, DialogKind, Jump, LessonPage, Navigation, Page, Playback, Progress, Request, Route, Simulation,
     TourStop, ViewChange,
 };

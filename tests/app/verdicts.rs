@@ -3,13 +3,13 @@
 use super::checking::{act, serve};
 use super::presentation::opened;
 use crate::common::Run;
-use paxoscope::app::{AppState, CheckAction, Simulation, goals};
+use app::{AppState, CheckAction, Simulation, goals};
 use paxoscope::check::{Bounds, Experiment, Goal, Property, properties};
 use paxoscope::protocol::{Act, NodeId, Setup};
 use paxoscope::scene::changed_rules;
 use paxoscope::share::default_cluster;
 use paxoscope::sim::Event;
-use paxoscope::tools::SearchState;
+use tools::SearchState;
 
 fn checked(address: &str) -> AppState {
     let mut state = opened(address);

@@ -4,7 +4,7 @@ use crate::common::runs::tree;
 use crate::common::stage::DUEL;
 use crate::common::student::{at, make};
 use crate::common::{lessons::played, seeds};
-use paxoscope::app::{
+use app::{
     AppState, ComparedProtocol, Draft, Navigation, Playback, PresentationAction, Quiz, Request, Route,
     Simulation, ViewChange, WhatIfAction,
 };

@@ -7,7 +7,7 @@ use crate::common::seeds;
 use crate::common::stage::DUEL;
 use crate::common::student::at;
 use crate::scene::diagram::{SLIDE, drawn};
-use paxoscope::app::{Playback, ViewChange, WhatIfAction};
+use app::{Playback, ViewChange, WhatIfAction};
 use paxoscope::protocol::Setup;
 use paxoscope::scene::diagram::{Pick, Subject};
 use paxoscope::scene::what_if::{Change, Changes, Landing, Past, Verdict};

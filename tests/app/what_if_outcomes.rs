@@ -4,7 +4,7 @@ use super::what_if::{adoption, ask, events, finished, opened};
 use crate::common::cases::setup;
 use crate::common::lessons::played;
 use crate::common::student::{at, make};
-use paxoscope::app::{AppState, Playback, Simulation, WhatIfAction, WhatIfView};
+use app::{AppState, Playback, Simulation, WhatIfAction, WhatIfView};
 use paxoscope::scene::what_if::{Answer, Verdict};
 
 fn view(state: &AppState) -> WhatIfView {

@@ -8,7 +8,7 @@ use crate::common::runs::tree;
 use crate::common::seeds;
 use crate::common::student::at;
 use crate::sim::timed::disturbed_run;
-use paxoscope::app::{Simulation, WhatIfAction};
+use app::{Simulation, WhatIfAction};
 use paxoscope::protocol::{Act, NodeId, Role};
 use paxoscope::scene::what_if::{Answer, Verdict};
 use paxoscope::share::{Run, parse_link, write_link};

@@ -2,12 +2,12 @@
 
 use super::what_if::{adoption, ask, events, finished};
 use crate::common::student::at;
-use paxoscope::app::{AppState, FoundView, Playback, SearchView, Simulation, ViewChange, WhatIfAction};
+use app::{AppState, FoundView, Playback, SearchView, Simulation, ViewChange, WhatIfAction};
 use paxoscope::check::{Property, judge};
 use paxoscope::protocol::NodeId;
 use paxoscope::scene::what_if::Verdict;
 use paxoscope::sim::Event;
-use paxoscope::tools::{Begun, Reply, begin, parse_reply};
+use tools::{Begun, Reply, begin, parse_reply};
 
 /// Runs the pending search as the worker does, and returns the action that reports its result.
 fn work(state: &AppState) -> WhatIfAction {

@@ -4,7 +4,7 @@ use crate::common::lessons::played;
 use crate::common::stage::DUEL;
 use crate::common::student::at;
 use crate::scene::diagram::{SLIDE, places};
-use paxoscope::app::{AppState, DiagramPlace, KeyPress, Playback, ViewChange, WhatIfAction, request_for};
+use app::{AppState, DiagramPlace, KeyPress, Playback, ViewChange, WhatIfAction, request_for};
 use paxoscope::protocol::NodeId;
 use paxoscope::scene::Lanes;
 use paxoscope::scene::causes::Why;

@@ -1,6 +1,6 @@
 //! The reading edition.
 
-use paxoscope::article::Edition;
+use app::article::Edition;
 use paxoscope::lesson::{Item, Syllabus, library, run};
 
 #[test]

@@ -1,7 +1,7 @@
 //! The livelock search finds the duel as the shortest fair loop, and finds no loop with a single proposer.
 
 use crate::common::fault_profile::Rng;
-use paxoscope::app::loopless;
+use app::loopless;
 use paxoscope::check::{Bounds, Goal, Limit, Outcome, Search, SearchProgress, canonical_fingerprint};
 use paxoscope::protocol::synod::Config;
 use paxoscope::protocol::{Act, Link, Role, Setup};

@@ -3,7 +3,6 @@
 mod ballots;
 mod choosable;
 mod commit_search;
-mod cross_checks;
 mod every_search;
 mod experiments;
 mod abstraction;

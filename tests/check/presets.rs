@@ -1,6 +1,6 @@
 //! Each protocol's preset finds the flaw that its lesson teaches, or completes without being vacuous.
 
-use paxoscope::app::preset_words;
+use app::preset_words;
 use paxoscope::check::{Bounds, Coverage, Finder, Outcome, Preset};
 use paxoscope::protocol::Setup;
 use paxoscope::scene::coverage_words;

@@ -3,7 +3,7 @@
 use super::what_if::false_statements;
 use crate::common::cases::case;
 use crate::common::student::at;
-use paxoscope::app::AppState;
+use app::AppState;
 use paxoscope::scene::diagram::{Diagram, Story};
 use paxoscope::scene::{Lanes, LineMark, StepGroup, Stretch, algorithm, proof, safety};
 use paxoscope::sim::History;

@@ -1,7 +1,7 @@
 //! What must hold for any input to a parser. The property tests and `tests/fuzz` share these checks. Each returns whether
 //! the input was accepted.
 
-use paxoscope::app::Route;
+use app::Route;
 use paxoscope::check::VoteTable;
 use paxoscope::check::lab::first_error;
 use paxoscope::lesson::{MathStyle, examine, parse, record, references, run, typeset, warnings};

@@ -1,7 +1,7 @@
 //! A student who works through lessons by sending requests to the reducer.
 
 use super::Run;
-use paxoscope::app::{
+use app::{
     AppState, ClockAction, LessonPage, Navigation, Page, Playback, Progress, Quiz, Request, Simulation,
     Stored, TaskStatus, Transfer, Work,
 };

@@ -5,10 +5,10 @@ use paxoscope::lesson::{self, library, start_library};
 use paxoscope::share::{Run, parse_cluster, write_events};
 use paxoscope::sim::{History, RandomSchedule, Schedule};
 use paxoscope::text::Terms;
-use paxoscope::tools::read_run;
 use serde_json::{Value, json};
 use std::path::Path;
 use std::rc::Rc;
+use tools::read_run;
 
 #[test]
 fn released_runs_replay_unchanged() {

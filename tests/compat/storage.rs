@@ -1,7 +1,7 @@
 //! Local storage and backups.
 
 use crate::common::student::{backup, hear};
-use paxoscope::app::{AppState, Navigation, Page, Progress, Transfer, Work, first_sandbox};
+use app::{AppState, Navigation, Page, Progress, Transfer, Work, first_sandbox};
 use paxoscope::lesson::{self, Inline, Item};
 use serde_json::Value;
 

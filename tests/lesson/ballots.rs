@@ -2,7 +2,7 @@
 
 use crate::common::lessons::played;
 use crate::common::student::at;
-use paxoscope::app::Simulation;
+use app::Simulation;
 use paxoscope::check::{Bounds, Finder, Goal, Outcome, Search};
 use paxoscope::lesson::{parse, run, warnings};
 use paxoscope::protocol::{Act, NodeId, Value};

@@ -1,6 +1,6 @@
 //! Every wrong answer explains what would follow if it were right, with a run that shows this where possible.
 
-use paxoscope::app::Route;
+use app::Route;
 use paxoscope::lesson::{Inline, Item, Lesson, LessonRun, Question, library, parse, run};
 use paxoscope::scene::invitation;
 
@@ -71,7 +71,7 @@ fn only_questions_about_reasons_are_answered_by_their_author() {
 /// the claim holds.
 #[test]
 fn trial_address_opens_its_run() {
-    let (cache, mut trials) = (paxoscope::app::LessonCache::full(), 0);
+    let (cache, mut trials) = (app::LessonCache::full(), 0);
     for lesson in library().iter() {
         let fetched = &cache.played(&lesson.slug).expect("a built-in lesson").lesson;
         for (old, new) in questions(lesson).zip(questions(fetched)) {

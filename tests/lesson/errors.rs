@@ -1,7 +1,7 @@
 //! Invalid lessons: each error has a position and a cause, and no input makes the parser or the player panic.
 
 use crate::common::seeds;
-use paxoscope::lesson::{BUILT_IN, examine, parse, run, warnings};
+use paxoscope::lesson::{examine, lesson_sources, parse, run, warnings};
 use paxoscope::sim::NotEnabled;
 use proptest::prelude::*;
 
@@ -306,7 +306,7 @@ fn parse_and_play(source: &str) {
 
 #[test]
 fn lesson_with_a_missing_line_does_not_panic_in_ci() {
-    for (_, source) in BUILT_IN {
+    for (_, source) in lesson_sources() {
         let lines: Vec<&str> = source.lines().collect();
         for skipped in seeds::cases(0..lines.len()) {
             parse_and_play(&[&lines[..skipped], &lines[skipped + 1..]].concat().join("\n"));
@@ -316,7 +316,7 @@ fn lesson_with_a_missing_line_does_not_panic_in_ci() {
 
 #[test]
 fn truncated_lesson_does_not_panic_in_ci() {
-    for (_, source) in BUILT_IN {
+    for (_, source) in lesson_sources() {
         let ends = source.char_indices().map(|(at, _)| at).filter(|at| at % 13 == 0);
         seeds::cases(ends).for_each(|end| parse_and_play(&source[..end]));
         parse_and_play(&source.replace('\n', "\r\n"));
@@ -336,10 +336,10 @@ proptest! {
 
     #[test]
     fn garbled_lesson_does_not_panic(
-        which in 0..BUILT_IN.len(),
+        which in 0..lesson_sources().len(),
         edits in prop::collection::vec((any::<prop::sample::Index>(), 0..30_usize, "(\\PC|[\n\t `#*_<>(),:;=|→-]){0,6}"), 1..6),
     ) {
-        let mut text: Vec<char> = BUILT_IN[which].1.chars().collect();
+        let mut text: Vec<char> = lesson_sources()[which].1.chars().collect();
         for (at, removed, inserted) in edits {
             let at = at.index(text.len() + 1);
             let end = (at + removed).min(text.len());

@@ -1,14 +1,14 @@
 //! The built-in lessons and the documentation's examples: their expectations, stops and reports.
 
 use paxoscope::lesson::{
-    BUILT_IN, Block, Catalogue, Deck, Inline, Item, SceneKind, decks, examine, library, parse, report, run,
-    scenes,
+    Block, Catalogue, Deck, Inline, Item, SceneKind, decks, examine, lesson_sources, library, parse, report,
+    run, scenes,
 };
 use std::collections::BTreeSet;
 
 #[test]
 fn built_in_lessons_pass() {
-    let report = report::check(BUILT_IN);
+    let report = report::check(&lesson_sources());
     assert_eq!(report.text, "178 lessons, 6853 steps, 2823 expectations: all hold");
     assert!(report.holds);
 }
@@ -42,9 +42,9 @@ fn index_matches_the_parsed_lessons() {
 
 #[test]
 fn index_finds_every_lesson() {
-    for (slug, _) in BUILT_IN {
+    for (slug, _) in lesson_sources() {
         let entry = Catalogue::default().find(slug).expect("an index entry");
-        assert_eq!(entry.slug, *slug);
+        assert_eq!(entry.slug, slug);
     }
     assert_eq!(Catalogue::default().find("nowhere"), None);
 }

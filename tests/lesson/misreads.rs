@@ -51,7 +51,7 @@ fn absent_message_must_be_one_that_could_be_sent() {
 #[test]
 fn stored_lesson_with_a_vacuous_expectation_opens_with_a_warning() {
     let mut state = crate::common::student::at("#/");
-    state.handle(paxoscope::app::Transfer::Import(script("A prepares; expect no prepare(1) A -> x").into()));
+    state.handle(app::Transfer::Import(script("A prepares; expect no prepare(1) A -> x").into()));
     assert_eq!(crate::common::student::page(&state).played.last_stop(), 1);
 }
 
@@ -147,13 +147,13 @@ fn tables_of_votes_are_read_cell_by_cell() {
     let cells = ["1:x", "-", "3:y"].map(str::to_owned).to_vec();
     assert_eq!(
         crate::common::student::at("#/reach/1:x,,%203:y").page.section(),
-        Some(&paxoscope::app::Section::Reach(cells))
+        Some(&app::Section::Reach(cells))
     );
 }
 
 #[test]
 fn address_of_a_table_keeps_its_capitals_and_brackets() {
-    use paxoscope::app::Section;
+    use app::Section;
     let rows = |rows: [&str; 2]| rows.map(str::to_owned).to_vec();
     for section in [
         Section::Reach(rows(["none", "((1,B),X)"])),
@@ -216,7 +216,7 @@ fn searches_of_a_lesson_share_one_budget() {
 fn dense_json_is_refused_before_it_is_parsed() {
     for cell in ["[0],", "0,0,0,", "{\"\":{}},"] {
         let text = format!("{{\"paxoscope\":1,\"states\":[{}0]}}", cell.repeat(15_000_000 / cell.len()));
-        let error = paxoscope::tools::read_run(&text).expect_err(cell).words();
+        let error = tools::read_run(&text).expect_err(cell).words();
         assert!(error.contains("more JSON values"), "{cell}: {error}");
     }
 }

@@ -1,7 +1,7 @@
 //! Markdown as lecturers write it for other tools.
 
 use crate::common::seeds;
-use paxoscope::article::Edition;
+use app::article::Edition;
 use paxoscope::lesson::public::SpeakerNotes;
 use paxoscope::lesson::{Syllabus, is_lesson, parse, run, warnings};
 use paxoscope::share::public_source;

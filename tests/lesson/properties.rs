@@ -2,7 +2,7 @@
 
 use crate::common::parsers;
 use paxoscope::check::VoteTable;
-use paxoscope::lesson::BUILT_IN;
+use paxoscope::lesson::lesson_sources;
 use proptest::prelude::*;
 use proptest::sample::{Index, select};
 use proptest::test_runner::{Config, RngSeed, TestRunner};
@@ -52,7 +52,7 @@ const WORDS: &str =
 fn edited_lessons_play_or_name_a_line() {
     const MARKUP: &str = "\n¦\r¦é¦\u{1}¦\n---\n¦\n```\n¦\n```run\n¦\n```ask\n¦\n## ¦$¦$$¦|¦\n|-|\n¦> ¦- ¦{¦}¦![a](b)¦[^a]¦<!--¦\"¦[¦0 ¦; ";
     let short: Vec<&str> =
-        BUILT_IN.iter().map(|(_, source)| *source).filter(|source| source.len() < 2_000).collect();
+        lesson_sources().iter().map(|(_, source)| *source).filter(|source| source.len() < 2_000).collect();
     check(600, &edited(any_of(&short), MARKUP), parsers::lesson);
 }
 

@@ -1,10 +1,8 @@
 //! Scenarios: their expectations hold, they open at their last step with their history, and runs from them are stored.
 
-use paxoscope::app::{
-    AppState, Jump, Navigation, Page, Playback, Problem, Progress, Route, Section, Simulation,
-};
+use app::{AppState, Jump, Navigation, Page, Playback, Problem, Progress, Route, Section, Simulation};
 use paxoscope::check::{judge, properties};
-use paxoscope::lesson::{BUILT_IN_STARTS, Catalogue, report, start_library};
+use paxoscope::lesson::{Catalogue, report, scenario_sources, start_library};
 use paxoscope::{scene, text};
 
 fn start(slug: &str) -> Route {
@@ -21,7 +19,7 @@ fn at(slug: &str) -> AppState {
 
 #[test]
 fn built_in_scenarios_pass() {
-    let report = report::check_starts(BUILT_IN_STARTS);
+    let report = report::check_starts(&scenario_sources());
     assert_eq!(report.text, "44 starts, 593 steps, 130 expectations: all hold");
     assert!(report.holds);
 }

@@ -1,6 +1,6 @@
 //! Plays the steps that each scenario suggests to its reader, and checks that the outcome is as described.
 
-use paxoscope::lesson::{BUILT_IN_STARTS, examine, parse};
+use paxoscope::lesson::{examine, parse, scenario_sources};
 
 /// Pairs of a scenario's slug and a script with the suggested steps and their expected outcome.
 const SUGGESTIONS: &[(&str, &str)] = &[
@@ -171,7 +171,7 @@ const SUGGESTIONS: &[(&str, &str)] = &[
 fn scenario_suggestions_have_the_described_outcome() {
     let mut failures = Vec::new();
     for (slug, lines) in SUGGESTIONS {
-        let (_, source) = BUILT_IN_STARTS.iter().find(|(name, _)| name == slug).expect("a scenario");
+        let (_, source) = scenario_sources().into_iter().find(|(name, _)| name == slug).expect("a scenario");
         let source = format!("{source}\n```run\n{lines}\n```\n");
         match parse(slug, &source) {
             Ok(lesson) => {
@@ -185,7 +185,7 @@ fn scenario_suggestions_have_the_described_outcome() {
 
 #[test]
 fn every_scenario_has_a_tested_suggestion() {
-    for (slug, _) in BUILT_IN_STARTS {
-        assert!(SUGGESTIONS.iter().any(|(name, _)| name == slug), "{slug}");
+    for (slug, _) in scenario_sources() {
+        assert!(SUGGESTIONS.iter().any(|(name, _)| *name == slug), "{slug}");
     }
 }

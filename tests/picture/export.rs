@@ -288,7 +288,7 @@ fn long_run_stays_within_tex_length_limit() {
 fn drawing_code_avoids_platform_dependent_maths() {
     // These functions may differ in the last digit between platforms, but exports must be identical everywhere.
     let platform_dependent = ["hypot", "powf", "sin", "cos", "tan", "atan2", "exp", "ln", "mul_add"];
-    for file in crate::common::source::files(&["src/scene", "src/picture"], &[".rs"]) {
+    for file in crate::common::source::files(&["crates/scene/src"], &[".rs"]) {
         let code = crate::common::source::code(&file.text);
         for name in platform_dependent {
             assert!(!code.contains(&format!(".{name}(")), "{}: {name}", file.path);

@@ -20,7 +20,7 @@ fn resolve(modules: &BTreeMap<String, &Module>, from: &str, path: &str) -> Strin
     // A function may have the name of a module.
     let is_module = exists && (!rest.is_empty() || import.is_none());
     match (first, import) {
-        ("crate", _) => resolve(modules, "src", rest),
+        ("crate", _) => resolve(modules, &from[..from.find("/src").expect("a crate") + "/src".len()], rest),
         ("super", _) => resolve(modules, from.rsplit_once('/').expect("a parent").0, rest),
         _ if is_module => resolve(modules, &child, rest),
         (_, Some(import)) => resolve(modules, from, &format!("{import}::{rest}")),
@@ -30,7 +30,9 @@ fn resolve(modules: &BTreeMap<String, &Module>, from: &str, path: &str) -> Strin
 
 /// Returns the modules of a folder that lie on or between cycles. Those below `depth` count as their ancestor.
 fn cyclic_modules(files: &[&Module], folder: &str, depth: usize) -> Vec<String> {
-    let name = |file: &Module| file.path.trim_end_matches(".rs").trim_end_matches("/mod").to_owned();
+    let name = |file: &Module| {
+        file.path.trim_end_matches(".rs").trim_end_matches("/mod").trim_end_matches("/lib").to_owned()
+    };
     let modules: BTreeMap<_, _> = files.iter().map(|file| (name(file), *file)).collect();
     let unit = |module: &str| {
         let inside = module.strip_prefix(folder)?.strip_prefix('/')?;
@@ -57,14 +59,14 @@ fn cyclic_modules(files: &[&Module], folder: &str, depth: usize) -> Vec<String> 
 #[test]
 fn modules_have_no_import_cycles() {
     for (folder, depth) in [
-        ("src/check", usize::MAX),
-        ("src/check/search", 1),
-        ("src/lesson/script", 1),
-        ("src/app/checker", 1),
-        ("src/app/class", 1),
-        ("src/app/lecture", 1),
-        ("src/app/what_if", 1),
-        ("src/protocol/script/interpreter", 1),
+        ("crates/check/src", usize::MAX),
+        ("crates/check/src/search", 1),
+        ("crates/lesson/src/script", 1),
+        ("crates/app/src/checker", 1),
+        ("crates/app/src/class", 1),
+        ("crates/app/src/lecture", 1),
+        ("crates/app/src/what_if", 1),
+        ("crates/interpreter/src", 1),
     ] {
         assert_eq!(cyclic_modules(&modules(&[folder]), folder, depth), [""; 0], "{folder}");
     }
@@ -72,11 +74,11 @@ fn modules_have_no_import_cycles() {
 
 #[test]
 fn cycle_through_a_reexport_is_detected() {
-    for import in ["use crate::check::{Finder, spec::{self, Model}};", "fn f() { super::Finder::new() }"] {
-        let mut registry = modules(&["src/check/protocols/mod.rs"])[0].clone();
+    for import in ["use crate::{Finder, spec::{self, Model}};", "fn f() { super::Finder::new() }"] {
+        let mut registry = modules(&["crates/check/src/protocols/mod.rs"])[0].clone();
         registry.mentions.extend(Module::parse(&registry.path, import).mentions);
-        let files = [modules(&["src/check"]), vec![&registry]].concat();
-        let cyclic = cyclic_modules(&files, "src/check", usize::MAX);
+        let files = [modules(&["crates/check/src"]), vec![&registry]].concat();
+        let cyclic = cyclic_modules(&files, "crates/check/src", usize::MAX);
         assert!(cyclic.contains(&"search/finder".to_owned()), "{import}");
         assert!(!cyclic.contains(&"definitions/goal".to_owned()), "{import}");
     }

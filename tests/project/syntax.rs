@@ -51,8 +51,8 @@ pub struct Module {
 
 impl Module {
     pub fn parse(path: &str, text: &str) -> Self {
-        let folders =
-            path.trim_end_matches(".rs").split('/').skip(1).filter(|name| !["mod", "lib"].contains(name));
+        let inside = path.split_once("src/").map_or(path, |(_, inside)| inside);
+        let folders = inside.trim_end_matches(".rs").split('/').filter(|name| !["mod", "lib"].contains(name));
         let mut reader = Reader {
             module: ["crate"].into_iter().chain(folders).map(String::from).collect(),
             mentions: Vec::new(),
@@ -87,7 +87,7 @@ impl Module {
 /// The modules at or below these paths.
 pub fn modules(paths: &[&str]) -> Vec<&'static Module> {
     static ALL: LazyLock<Vec<Module>> = LazyLock::new(|| {
-        let files = files(&["src", "cli", "xtask", "benches"], &[".rs"]);
+        let files = files(&["src", "crates", "cli", "xtask", "benches"], &[".rs"]);
         files.iter().map(|File { path, text }| Module::parse(path, text)).collect()
     });
     let found: Vec<_> =
@@ -112,7 +112,7 @@ impl Reader {
                 _ => path.push(segment.clone()),
             }
         }
-        let is_in_tests = self.module.iter().any(|name| name == "tests");
+        let is_in_tests = self.module.iter().any(|name| ["tests", "cross_checks"].contains(&&**name));
         self.mentions.push(Mention { kind, path: path.join("::"), is_in_tests });
     }
 

@@ -4,7 +4,7 @@ use crate::common::source::{File, code_and_literals, files, literals, repository
 use pulldown_cmark::{CodeBlockKind, Event, Parser, Tag};
 
 fn rust() -> Vec<File> {
-    files(&["src", "tests", "cli", "xtask", "benches"], &[".rs"])
+    files(&["src", "crates", "tests", "cli", "xtask", "benches"], &[".rs"])
 }
 
 fn assert_none(violations: &[String]) {
@@ -31,6 +31,7 @@ fn no_todo_or_debug_markers_remain() {
     let mut violations = Vec::new();
     let places = [
         "src",
+        "crates",
         "tests",
         "cli",
         "xtask",
@@ -126,7 +127,7 @@ fn colours_are_defined_only_in_the_tokens() {
             report_colours(&file.path, &file.text, &mut violations);
         }
     }
-    for file in files(&["src"], &[".rs"]) {
+    for file in files(&["src", "crates"], &[".rs"]) {
         for literal in literals(&file.text) {
             report_colours(&file.path, literal, &mut violations);
         }

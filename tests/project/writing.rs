@@ -1,6 +1,6 @@
 //! The tutorial for authors: its lessons pass, and its mistakes produce exactly the messages printed below them.
 
-use paxoscope::app::Route;
+use app::Route;
 use paxoscope::lesson::{Inline, Item, Lesson, parse, report, warnings};
 
 const TUTORIAL: &str = include_str!("../../docs/publishing.md");

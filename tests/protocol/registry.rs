@@ -1,6 +1,6 @@
 //! Every protocol supports playback, links, files, traces, diagrams and pictures.
 
-use paxoscope::app::Route;
+use app::Route;
 use paxoscope::picture::{Form, Motif, Subject, Theme, Wanted, export};
 use paxoscope::protocol::{NodeId, Setup, Value};
 use paxoscope::scene::{Lanes, Stretch, View, description, safety};

@@ -111,7 +111,7 @@ fn causes_of_the_last_step_are_drawn_beside_a_time_axis() {
     for lesson in ["time-backoff", "time-election-timeout", "time-continents"] {
         let mut state = at(&format!("#/explore/{lesson}/3"));
         for turn in 0..150 {
-            state.handle(paxoscope::app::Playback::Step);
+            state.handle(app::Playback::Step);
             let history = &state.session().expect("a run").history;
             assert_eq!(
                 undrawn(&drawn(history, PROJECTOR), history, &last_causes(history)),

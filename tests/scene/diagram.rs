@@ -5,7 +5,7 @@ use crate::common::lessons::played;
 use crate::common::seeds;
 use crate::common::stage::DUEL;
 use crate::common::student::at;
-use paxoscope::app::{Jump, Playback, Simulation};
+use app::{Jump, Playback, Simulation};
 use paxoscope::protocol::{Act, Ballot, NodeId, Timer};
 use paxoscope::scene::diagram::key::Mark;
 use paxoscope::scene::diagram::{Diagram, Form, Handle, Page, Story, Subject, Window};

@@ -13,8 +13,7 @@ const A_PROPOSES: &str = "A prepares 1; deliver prepare A -> X, Y; deliver every
 const B_PREPARES: &str = "B prepares 2; deliver prepare B -> Y, Z; deliver every promise";
 
 fn shown(history: &History, selected: Option<usize>) -> Grid {
-    let mut window = GridWindow::default();
-    window.selected = selected;
+    let window = GridWindow { selected, ..GridWindow::default() };
     grid(history, &View::of(history, Terms::Standard), window).expect("a grid")
 }
 
@@ -101,8 +100,7 @@ fn log_that_fills_the_window_exactly_keeps_its_first_slot() {
         while let Some(event) = Schedule::InOrder.next(history.world()) {
             history.act(&event).expect("enabled");
         }
-        let mut window = GridWindow::default();
-        window.length = Some(length);
+        let window = GridWindow { length: Some(length), ..GridWindow::default() };
         let log = grid(&history, &View::of(&history, Terms::default()), window).expect("a grid");
         assert_eq!((log.earlier, log.later), (None, None), "{length} slots");
         assert!(log.rows[0].cells.iter().all(|cell| cell.value.is_some()), "{length} slots");

@@ -56,8 +56,7 @@ fn proof_starts_from_a_ballot_of_any_server() {
 fn slot_opens_as_a_ballot_table() {
     let history = played(CLUSTER, &format!("{TAKEOVER} S3 proposes x"));
     let states = |slot| {
-        let mut window = GridWindow::default();
-        window.slot = Some(slot);
+        let window = GridWindow { slot: Some(slot), ..GridWindow::default() };
         let table = grid(&history, &view(&history), window).expect("a table");
         table
             .rows

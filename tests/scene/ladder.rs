@@ -65,7 +65,7 @@ fn every_rung_changes_few_lines() {
 /// The overview must show the slide numbers given in the doc comments of `Rung`.
 #[test]
 fn slide_numbers_match_the_rung_docs() {
-    let source = include_str!("../../src/protocol/ladder/rungs.rs");
+    let source = include_str!("../../crates/protocol/src/ladder/rungs.rs");
     let comments = source.lines().filter_map(|line| line.trim().strip_prefix("/// ")?.split_once("(slide"));
     let slides: Vec<&str> =
         comments.map(|(_, rest)| rest.trim_start_matches('s').trim_end_matches([')', '.']).trim()).collect();

@@ -1,7 +1,7 @@
 //! Tests the generated questions about the next step: the correct answer matches the simulator, and the others do not.
 
 use crate::common::search::synod_experiments;
-use paxoscope::app::{
+use app::{
     AppState, Jump, Navigation, Playback, Problem, Progress, Quiz, Request, Route, Simulation, ViewChange,
 };
 use paxoscope::lesson::{library, run};
@@ -21,7 +21,7 @@ fn opened(hash: &str) -> AppState {
 /// Returns the questions generated for the steps of a lesson, in its deck's notation.
 fn questions_in(slug: &str) -> Vec<Prediction> {
     let mut state = opened(&format!("#/lesson/{slug}/0"));
-    state.handle(paxoscope::app::LayoutChange::ToggleTerms);
+    state.handle(app::LayoutChange::ToggleTerms);
     let mut all = Vec::new();
     let length = state.session().expect("a run").history.line().len();
     for _ in 0..length * 2 {

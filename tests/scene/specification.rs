@@ -1,6 +1,6 @@
 //! Tests the TLA+ specification panel: its highlighted lines, notes and enabled actions.
 
-use paxoscope::app::{AppState, Navigation, Progress, Route, TimeTab};
+use app::{AppState, Navigation, Progress, Route, TimeTab};
 use paxoscope::lesson::{library, run};
 use paxoscope::protocol::Setup;
 use paxoscope::scene::{SpecSheet, spec_sheet};

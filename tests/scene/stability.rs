@@ -2,7 +2,7 @@
 
 use crate::common::stage::last;
 use crate::common::{ALL, Run, pmmc, two};
-use paxoscope::app::{AppState, Navigation, Progress};
+use app::{AppState, Navigation, Progress};
 use paxoscope::protocol::{Act, NodeId, Role, Value};
 use paxoscope::scene::{Marks, Size, Stretch, Target, TokenState, journal, timeline, value_slot};
 use paxoscope::sim::{Event, History, MsgId};

@@ -1,6 +1,6 @@
 //! Tests that the table form of the stage lists every node with its fields and every message with its actions.
 
-use paxoscope::app::{AppState, Jump, Navigation, Progress, Route, TimeTab, ViewChange};
+use app::{AppState, Jump, Navigation, Progress, Route, TimeTab, ViewChange};
 use paxoscope::lesson::Catalogue;
 use paxoscope::scene::{Verb, table};
 
@@ -14,7 +14,7 @@ fn opened(hash: &str, progress: Progress) -> AppState {
 #[test]
 fn table_uses_the_lessons_terms() {
     let mut state = opened("#/lesson/two-proposers/13", Progress::default());
-    state.handle(paxoscope::app::LayoutChange::ToggleTerms);
+    state.handle(app::LayoutChange::ToggleTerms);
     let session = state.session().expect("a run");
     let table = table(&session.view());
     let titles: Vec<&str> = table.groups.iter().map(|group| group.title.as_str()).collect();

@@ -2,7 +2,7 @@
 
 use crate::common::lessons::played;
 use crate::common::student::{at, page};
-use paxoscope::app::{LayoutChange, Page};
+use app::{LayoutChange, Page};
 use paxoscope::protocol::NodeId;
 use paxoscope::scene::{Emphasis, Grid, GridWindow, View, card_offers, costs, grid};
 use paxoscope::sim::History;

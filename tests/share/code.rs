@@ -10,7 +10,7 @@ use paxoscope::share::{
 };
 use paxoscope::sim::{History, Schedule};
 use paxoscope::text::Terms;
-use paxoscope::tools::read_run;
+use tools::read_run;
 
 fn in_order(source: &str, stage: LabStage, steps: usize) -> Run {
     let mut history = History::new(cluster(source, stage).into());

@@ -3,9 +3,9 @@
 //! A million inputs run with `cargo xtask test --full`.
 
 use crate::common::runs::{linear_run, scheduled_events, tree};
+use app::Route;
 use base64::Engine;
 use base64::engine::general_purpose::URL_SAFE_NO_PAD;
-use paxoscope::app::Route;
 use paxoscope::lesson;
 use paxoscope::protocol::synod::Config;
 use paxoscope::protocol::{Numbering, Setup};
@@ -237,7 +237,7 @@ fn read_link(link: &str) -> bool {
             // A route may start with any number of `#` signs, but a link has exactly one.
             if link.starts_with("#/run/") {
                 assert_eq!(
-                    paxoscope::app::RouteError::Link(parse_link(link).expect_err("the route is refused")),
+                    app::RouteError::Link(parse_link(link).expect_err("the route is refused")),
                     error,
                     "{link}"
                 );

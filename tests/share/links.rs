@@ -2,7 +2,7 @@
 
 use crate::common::cluster;
 use crate::common::runs::{line, linear_run, scheduled_events, tree};
-use paxoscope::app::{Route, RouteError};
+use app::{Route, RouteError};
 use paxoscope::protocol::synod::{Adoption, Config, Layout, Learning, ProposerConfig, Rejections};
 use paxoscope::protocol::{Act, ConfigError, Link, NodeId, Numbering, Setup, Timer, Value};
 use paxoscope::share::{

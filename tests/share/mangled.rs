@@ -1,6 +1,6 @@
 //! Links that mail programs and course platforms have altered.
 
-use paxoscope::app::{Route, Section};
+use app::{Route, Section};
 use paxoscope::share::escaped;
 
 fn mangled(clean: &str) -> Vec<String> {

@@ -1,7 +1,7 @@
 //! A disabled rule stays disabled in addresses, links, files and browser storage.
 
 use crate::common::synod_rules;
-use paxoscope::app::Route;
+use app::Route;
 use paxoscope::check::Experiment;
 use paxoscope::protocol::Setup;
 use paxoscope::share::{Run, parse_file, parse_link, parse_packed, write_file, write_link, write_packed};

@@ -264,7 +264,7 @@ fn action_variable_disambiguates_events() {
 #[test]
 fn every_lesson_trace_reopens_without_its_events_in_ci() {
     let mut failures = Vec::new();
-    for (slug, source) in paxoscope::lesson::BUILT_IN {
+    for (slug, source) in paxoscope::lesson::lesson_sources() {
         let lesson = paxoscope::lesson::parse(slug, source).expect("valid");
         let mut history = History::new(Rc::clone(&lesson.setup));
         let mut has_clock = false;

@@ -1,6 +1,6 @@
 //! Many timed runs, and the figures that summarize them.
 
-use paxoscope::app::{Route, RouteError};
+use app::{Route, RouteError};
 use paxoscope::scene::measurement::{conditions, remarks, rows};
 use paxoscope::share::{LinkError, parse_cluster, parse_measurement, timing_error_words, write_measurement};
 use paxoscope::sim::{Distribution, History, Measurement, NetworkPreset, Outcome, Schedule, Time, World};

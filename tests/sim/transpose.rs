@@ -1,6 +1,6 @@
 //! Replays a run on the rung above or below.
 
-use paxoscope::app::{AppState, Navigation, Page, Playback, Progress, Route, Simulation};
+use app::{AppState, Navigation, Page, Playback, Progress, Route, Simulation};
 use paxoscope::check::{Property, judge};
 use paxoscope::protocol::{Act, NodeId, Setup, Timer};
 use paxoscope::scene::{neighbour, neighbour_setup};

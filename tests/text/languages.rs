@@ -2,22 +2,22 @@
 
 use crate::common::cases::case;
 use crate::common::source::files;
-use fluent_syntax::ast::{Entry as Piece, Expression, InlineExpression, Pattern, PatternElement};
-use paxoscope::app::{
+use app::{
     AppState, LocaleSource, Navigation, Page, Playback, PreferenceChange, PresenterReport, Progress, Quiz,
     Route,
 };
+use fluent_syntax::ast::{Entry as Piece, Expression, InlineExpression, Pattern, PatternElement};
 use paxoscope::lesson::{
-    Catalogue, Choice, Entry, Item, Lesson, TRANSLATIONS, library, parse, run, start_library,
+    Catalogue, Choice, Entry, Item, Lesson, library, parse, run, start_library, translated_sources,
 };
 use paxoscope::text::{
     ENGLISH, Language, Met, Piece as Words, Term, code_lines, current_language, grouped, languages, mentions,
     phrase, say, set_language, tenths, terms,
 };
-use paxoscope::tools::{Reply, WorkerRequest, begin, parse_reply, write_locale};
 use std::collections::{BTreeMap, BTreeSet};
 use std::fs;
 use std::path::PathBuf;
+use tools::{Reply, WorkerRequest, begin, parse_reply, write_locale};
 
 /// The messages of a language by file, key and deck variant, each with the names of its arguments.
 type Messages = BTreeMap<String, BTreeSet<String>>;
@@ -202,8 +202,8 @@ fn german_is_complete() {
 
 #[test]
 fn translated_lessons_match_the_originals() {
-    assert!(TRANSLATIONS.len() >= 3);
-    for (tag, slug, source) in TRANSLATIONS {
+    assert!(translated_sources().len() >= 3);
+    for (tag, slug, source) in translated_sources() {
         let lesson = parse(slug, source).unwrap_or_else(|error| panic!("{tag}/{slug}.md:{error}"));
         let english = english(slug);
         assert_eq!((&lesson.setup, lesson.terms, lesson.deck), (&english.setup, english.terms, english.deck));
@@ -235,7 +235,8 @@ fn checksum(slug: &str) -> String {
 #[test]
 fn no_original_has_changed_since_it_was_translated() {
     let recorded = case("translated-originals.txt");
-    let lines = TRANSLATIONS.iter().map(|(tag, slug, _)| format!("{tag} {slug} {}", checksum(slug)));
+    let lines =
+        translated_sources().into_iter().map(|(tag, slug, _)| format!("{tag} {slug} {}", checksum(slug)));
     let stale: Vec<String> = lines.filter(|line| recorded.lines().all(|it| it != line)).collect();
     assert!(
         stale.is_empty(),
@@ -309,7 +310,7 @@ fn address_has_the_language_only_if_it_was_chosen_explicitly() {
 #[test]
 fn worker_replies_in_the_pages_language() {
     let refusal = || match begin(&WorkerRequest::Open("?").write(1)) {
-        paxoscope::tools::Begun::Answered(Some(reply)) => match parse_reply(&reply) {
+        tools::Begun::Answered(Some(reply)) => match parse_reply(&reply) {
             Some(Reply::Failed(1, error)) => error.to_owned(),
             other => panic!("{other:?}"),
         },

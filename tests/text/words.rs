@@ -11,7 +11,7 @@ use paxoscope::text;
 use std::collections::BTreeSet;
 
 fn sources() -> Vec<File> {
-    files(&["src", "cli", "build.rs"], &[".rs"])
+    files(&["src", "crates", "cli"], &[".rs"])
 }
 
 fn keys() -> BTreeSet<String> {
@@ -148,7 +148,7 @@ fn scanner_finds_literal_keys() {
 #[test]
 fn every_used_key_exists() {
     let mut violations = Vec::new();
-    for file in sources().iter().filter(|file| file.path != "src/text/catalogue.rs") {
+    for file in sources().iter().filter(|file| file.path != "crates/text/src/catalogue.rs") {
         let missing =
             used_keys(&file.text).into_iter().filter(|key| text::say(key, &[]) == format!("[{key}]"));
         violations.extend(missing.map(|key| format!("{}: {key}", file.path)));

@@ -13,8 +13,8 @@ use paxoscope::share::{
 };
 use paxoscope::sim::{History, MomentId, RandomSchedule, Schedule};
 use paxoscope::text::Terms;
-use paxoscope::tools::{Picture, Reply, WorkerRequest, Writing, answer, parse_reply, write_reply};
 use std::rc::Rc;
+use tools::{Picture, Reply, WorkerRequest, Writing, answer, parse_reply, write_reply};
 
 /// Handles `request` and returns the reply's text or its error message.
 fn ask(request: &WorkerRequest<'_>) -> Result<String, String> {
@@ -57,7 +57,7 @@ fn requests_and_replies_round_trip() {
     for request in requests {
         assert_eq!(WorkerRequest::parse(&request.write(41)), Some((41, Some(request))));
     }
-    for reply in [Reply::Ready("0a1b"), Reply::Done(0, ""), Reply::Done(9, "a\nb"), Reply::Failed(1, "No.")] {
+    for reply in [Reply::Ready, Reply::Done(0, ""), Reply::Done(9, "a\nb"), Reply::Failed(1, "No.")] {
         assert_eq!(parse_reply(&write_reply(reply)), Some(reply));
     }
 }

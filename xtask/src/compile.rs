@@ -1,20 +1,24 @@
-//! Compiles the page's module.
+//! Compiles the page's modules.
 
 use crate::process::{Priority, on_path, run, with_low_priority};
 use crate::workspace::Workspace;
 use anyhow::{Result, bail};
-use paxoscope_compile::{Compilation, Profile, TARGET, has_target};
+use paxoscope_compile::{Compilation, Profile, Program, TARGET, has_target};
 use std::path::PathBuf;
 use std::process::Command;
 
-/// Compiles the page, and returns the module's path.
-pub fn page(workspace: &Workspace, profile: Profile, priority: Priority) -> Result<PathBuf> {
+/// Compiles the page or its worker, and returns the folder of the modules.
+pub fn modules(
+    workspace: &Workspace,
+    profile: Profile,
+    programs: &[Program],
+    priority: Priority,
+) -> Result<PathBuf> {
     wasm_target(workspace)?;
-    let mut compilation = Compilation::new(&workspace.root, &workspace.target, profile)?;
+    let mut compilation = Compilation::new(&workspace.root, &workspace.target, profile, programs)?;
     if priority == Priority::Background {
         compilation.cargo = with_low_priority(compilation.cargo);
-        // Any further argument would go to the compiler.
-        compilation.cargo.env("CARGO_TERM_QUIET", "true");
+        compilation.cargo.arg("--quiet");
     }
     compilation.run()
 }

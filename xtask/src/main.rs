@@ -1,14 +1,13 @@
 //! The launcher behind `cargo xtask`. It compiles in seconds, and then builds only the program that the task needs.
 
 use anyhow::{Context, Result};
-use paxoscope_compile::{Profile, TARGET};
 use std::ffi::OsString;
 use std::net::{Ipv4Addr, TcpListener};
 use std::process::{Command, ExitCode};
 use std::{env, thread};
 use xtask::compile;
 use xtask::process::{self, Priority};
-use xtask::serve_options::{Builds, HAS_STARTER, ServeOptions};
+use xtask::serve_options::{Builds, ServeOptions};
 use xtask::workspace::Workspace;
 
 /// A binary of this package, with the dependencies that it needs.
@@ -76,20 +75,12 @@ fn launch(arguments: &[OsString]) -> Result<ExitCode> {
 fn serve(workspace: &Workspace, flags: &[OsString]) -> Result<ExitCode> {
     let options = ServeOptions::parse_or_exit(flags);
     let server = if options.class { Program::ClassServer } else { Program::Server };
-    let mut profile = options.builds.first_profile();
     // With an address to validate, the server starts first and then compiles the page.
     if !server.is_built(workspace) && !options.has_address() {
         ensure_port_is_free(options.port)?;
-        // The tests may have compiled the whole page already.
-        if options.builds == Builds::QuickThenOptimized
-            && !workspace.target.join(TARGET).join("quick").exists()
-        {
-            profile = Profile::Starter;
-        }
-        build_page_and_server(workspace, server, profile)?;
+        build_page_and_server(workspace, server, options.builds)?;
     }
-    let starter = (profile == Profile::Starter).then_some((HAS_STARTER, "1"));
-    process::hand_over(server.command(workspace, flags).envs(starter))
+    process::hand_over(&mut server.command(workspace, flags))
 }
 
 fn ensure_port_is_free(port: u16) -> Result<()> {
@@ -97,9 +88,9 @@ fn ensure_port_is_free(port: u16) -> Result<()> {
     listener.map(drop).with_context(|| format!("cannot use port {port} (choose another with --port)"))
 }
 
-/// Compiling the library keeps only one core busy, so the server is built in the time that the page leaves.
-fn build_page_and_server(workspace: &Workspace, server: Program, profile: Profile) -> Result<()> {
-    let minutes = if profile == Profile::Web { 10 } else { 3 };
+/// The crates form a chain, which often keeps only one core busy. The server is built in the time that the page leaves.
+fn build_page_and_server(workspace: &Workspace, server: Program, builds: Builds) -> Result<()> {
+    let minutes = if builds == Builds::Optimized { 10 } else { 3 };
     println!(
         "Building the page and its server. That takes about {minutes} minutes on two cores, the first time only."
     );
@@ -107,7 +98,7 @@ fn build_page_and_server(workspace: &Workspace, server: Program, profile: Profil
     let mut build_server = process::with_low_priority(server.cargo(workspace, "build"));
     thread::scope(|scope| {
         let server = scope.spawn(|| process::run(build_server.arg("--quiet")));
-        compile::page(workspace, profile, Priority::Foreground)?;
+        compile::modules(workspace, builds.first_profile(), builds.first_programs(), Priority::Foreground)?;
         println!("The page is compiled. Finishing the server…");
         server.join().expect("running Cargo does not panic")
     })

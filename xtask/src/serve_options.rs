@@ -3,7 +3,7 @@
 //! Nothing can start until this parser is compiled, so it uses lexopt instead of clap.
 
 use lexopt::prelude::*;
-use paxoscope_compile::Profile;
+use paxoscope_compile::{Profile, Program};
 use std::ffi::OsString;
 use std::process;
 
@@ -24,9 +24,6 @@ Options:
       --quick             Build only the unoptimized page; checks stay slow
   -h, --help              Print help";
 
-/// The launcher sets this variable if it has compiled the starter page.
-pub const HAS_STARTER: &str = "PAXOSCOPE_HAS_STARTER";
-
 const DEFAULT_PORT: u16 = 8080;
 /// The exit code for a mistaken command, as in the other tasks.
 const USAGE_ERROR: i32 = 2;
@@ -44,6 +41,11 @@ impl Builds {
     /// The profile of the page that is served first.
     pub fn first_profile(self) -> Profile {
         if self == Builds::Optimized { Profile::Web } else { Profile::Quick }
+    }
+
+    /// What is compiled before the page opens. An unoptimized worker follows in the background.
+    pub fn first_programs(self) -> &'static [Program] {
+        if self == Builds::Optimized { &Program::BOTH } else { &[Program::Page] }
     }
 }
 

@@ -17,19 +17,36 @@ pub enum Profile {
     Web,
     /// Unoptimized, for development.
     Quick,
-    /// Like `Quick`, but without the lab, whose interpreter is slow to compile.
-    Starter,
 }
 
-/// A Cargo command that has yet to run, and the module that it will write.
+/// One of the two WebAssembly programs.
+#[derive(Clone, Copy, Debug, PartialEq, Eq)]
+pub enum Program {
+    Page,
+    /// It contains the lab's interpreter, which is slow to compile.
+    Worker,
+}
+
+impl Program {
+    pub const BOTH: [Program; 2] = [Program::Page, Program::Worker];
+
+    pub fn name(self) -> &'static str {
+        match self {
+            Program::Page => "paxoscope-page",
+            Program::Worker => "paxoscope-worker",
+        }
+    }
+}
+
+/// A Cargo command that has yet to run, and the folder of the modules that it will write.
 pub struct Compilation {
     pub cargo: Command,
-    pub module: PathBuf,
+    folder: PathBuf,
 }
 
 impl Compilation {
     /// Prepares to compile the repository at `root`, with `target` as Cargo's target directory.
-    pub fn new(root: &Path, target: &Path, profile: Profile) -> Result<Self> {
+    pub fn new(root: &Path, target: &Path, profile: Profile, programs: &[Program]) -> Result<Self> {
         let toolchain = env::var("RUSTUP_TOOLCHAIN").map_or_default(|name| format!(" --toolchain {name}"));
         ensure!(
             has_target(root)?,
@@ -38,7 +55,6 @@ impl Compilation {
         let profile_name = match profile {
             Profile::Web => "web",
             Profile::Quick => "quick",
-            Profile::Starter => "starter",
         };
         // Panic messages contain source paths, which must not reveal the builder's folders.
         let cargo_home =
@@ -46,23 +62,23 @@ impl Compilation {
         let folders = cargo_home.into_iter().chain([sysroot(root)?, root.to_owned(), target.to_owned()]);
         let flags: Vec<String> =
             folders.map(|folder| format!("--remap-path-prefix={}=", folder.display())).collect();
-        let module = target.join(TARGET).join(profile_name).join("paxoscope.wasm");
+        let folder = target.join(TARGET).join(profile_name);
         let mut cargo = cargo(root);
-        // Compiled as a program, the library exports nothing, so the compiler skips whatever the page does not call.
         cargo
-            .args(["rustc", "--package=paxoscope", "--lib", "--crate-type=bin"])
-            .args((profile != Profile::Starter).then_some("--features=full"))
+            .args(["build", "--package=paxoscope"])
+            .args(programs.iter().map(|program| format!("--bin={}", program.name())))
+            .args(programs.contains(&Program::Worker).then_some("--features=full"))
             .args(["--target", TARGET, "--profile", profile_name, "--target-dir"])
             .arg(target);
         cargo.env("CARGO_ENCODED_RUSTFLAGS", flags.join("\x1f"));
-        Ok(Compilation { cargo, module })
+        Ok(Compilation { cargo, folder })
     }
 
-    /// Runs Cargo, and returns the module's path.
+    /// Runs Cargo, and returns the folder of the modules.
     pub fn run(mut self) -> Result<PathBuf> {
         let status = self.cargo.status().context("cannot run cargo")?;
         ensure!(status.success(), "the page does not compile");
-        Ok(self.module)
+        Ok(self.folder)
     }
 }
 

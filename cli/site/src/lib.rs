@@ -11,6 +11,8 @@ mod module;
 mod clutter;
 mod offline;
 mod optimized_build;
+#[cfg(feature = "build")]
+mod packs;
 #[cfg(feature = "publish")]
 mod publish;
 #[cfg(feature = "serve")]
@@ -38,6 +40,13 @@ pub const SINGLE_FILE: &str = "paxoscope.html";
 pub const LICENSES: &str = "licenses.txt";
 
 const INDEX: &str = "index.html";
+
+/// The start of the line in the index that gives the addresses of the worker's module and bindings.
+const WORKER_TAG: &str = r#"<meta name="worker""#;
+
+/// The start of the line in the index that lists the packs of content.
+#[cfg(any(feature = "build", feature = "publish"))]
+const PACKS_TAG: &str = r#"<script type="application/json" id="packs">"#;
 
 /// The policy that `index.html` declares and that docs/reference/hosting.md recommends as a header.
 ///
@@ -89,6 +98,11 @@ impl Site {
             .filter(|(name, _)| !is_article(name))
             .map(|(name, bytes)| (name, digest(bytes)))
             .collect()
+    }
+
+    /// The line of the index that starts with `tag`.
+    fn index_line(&self, tag: &str) -> Option<&str> {
+        self.text(INDEX).ok()?.lines().map(str::trim).find(|line| line.starts_with(tag))
     }
 
     fn bytes(&self, name: &str) -> Result<&[u8]> {

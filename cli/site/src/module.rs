@@ -1,9 +1,9 @@
-//! Runs wasm-bindgen on the compiled page.
+//! Runs wasm-bindgen on a compiled module.
 
 use super::digest;
 use super::function_order::sort_functions;
 use anyhow::{Context, Result};
-use paxoscope_compile::Profile;
+use paxoscope_compile::{Profile, Program};
 use std::path::Path;
 use std::{fs, io};
 use wasm_bindgen_cli_support::Bindgen;
@@ -24,14 +24,15 @@ pub struct Module {
 
 impl Module {
     /// Processes the compiler's output. That is slow, so the latest result is kept beside it.
-    pub fn bind(path: &Path, profile: Profile) -> Result<Self> {
+    pub fn bind(folder: &Path, program: Program, profile: Profile) -> Result<Self> {
+        let path = &folder.join(program.name()).with_extension("wasm");
         let compiled = fs::read(path).with_context(|| format!("cannot read {}", path.display()))?;
         let cache = path.with_extension("bound");
         let key = digest(&compiled) + &digest(RECIPE.as_bytes());
         if let Ok(module) = Self::load(&cache.join(&key)) {
             return Ok(module);
         }
-        let module = Self::generate(compiled, profile)?;
+        let module = Self::generate(compiled, program, profile)?;
         // The server and the tests may both get here. Either one's entry will do.
         module.store(&cache, &key).ok();
         Ok(module)
@@ -51,11 +52,11 @@ impl Module {
         fs::rename(draft, cache.join(key))
     }
 
-    fn generate(compiled: Vec<u8>, profile: Profile) -> Result<Self> {
+    fn generate(compiled: Vec<u8>, program: Program, profile: Profile) -> Result<Self> {
         let is_published = profile == Profile::Web;
         let mut bindgen = Bindgen::new();
         // Only sorting needs readable names, and the quick module has many to demangle.
-        bindgen.input_bytes("paxoscope-page", compiled).web(true)?.demangle(is_published);
+        bindgen.input_bytes(program.name(), compiled).web(true)?.demangle(is_published);
         let mut output = bindgen.generate_output()?;
         let mut binary = output.wasm_mut().emit_wasm();
         if is_published {

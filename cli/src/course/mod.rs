@@ -32,12 +32,12 @@ pub use template::create;
 pub use weights::Weights;
 
 use anyhow::{Result, ensure};
+use app::lecture::LectureChecker;
 use boundary::Boundary;
 use diagnostic::{Diagnostic, Severity};
 use generator::Generator;
 use lesson_files::LessonFile;
 use lookup::Lookup;
-use paxoscope::app::lecture::LectureChecker;
 use paxoscope::lesson::public::{SpeakerNotes, has_speaker_notes};
 use paxoscope::lesson::{self, CourseFile, SourceInfo, Syllabus};
 use paxoscope::share::public_source;

@@ -2,10 +2,10 @@
 
 use super::tests::{GIF, LESSON, SVG, diagnostics, folder};
 use super::{Audience, CourseFolder, create};
+use app::Route;
+use app::article::Edition;
+use app::lecture::LectureChecker;
 use base64::prelude::{BASE64_STANDARD, Engine as _};
-use paxoscope::app::Route;
-use paxoscope::app::lecture::LectureChecker;
-use paxoscope::article::Edition;
 use paxoscope::lesson::Syllabus;
 
 /// Runs `new` on some files, and returns the course with its diagnostics and signs. Nothing in it may contain the word SECRET.

@@ -6,11 +6,11 @@ use super::{Audience, CourseFolder};
 use crate::articles::with_articles;
 use anstream::{eprintln, println};
 use anyhow::Result;
-use paxoscope::article::Edition;
-use paxoscope::tools::without_errors;
+use app::article::Edition;
 use paxoscope_site::Site;
 use paxoscope_site::serve::Server;
 use std::path::Path;
+use tools::without_errors;
 
 pub fn preview(folder: &Path, page: &Site, server: &Server) -> Result<()> {
     let has_class = server.lecturer_link().is_some();

@@ -6,7 +6,7 @@ use super::lookup::Lookup;
 use super::paths::{extension, folded, is_index, is_markdown, slug_of, stem};
 use super::pictures;
 use super::privacy::Privacy;
-use paxoscope::app::Route;
+use app::Route;
 use paxoscope::lesson::{Catalogue, Destination, Reference, ReferenceSyntax, headings, parse, run};
 use paxoscope::share::with_heading;
 use paxoscope_site::picture_name;

@@ -6,7 +6,7 @@ use super::lesson_files::LessonFile;
 use super::paths::{covers, folded, slug_of, stem, with_slashes};
 use super::weights::Weights;
 use anyhow::{Result, anyhow};
-use paxoscope::app::{FIRST_LESSON, Progress};
+use app::{FIRST_LESSON, Progress};
 use paxoscope::lesson::public::SpeakerNotes;
 use paxoscope::lesson::{Catalogue, Syllabus, decks};
 use serde::Deserialize;
@@ -307,8 +307,8 @@ impl Settings {
 /// Returns the slugs of a group of built-in lessons, or of a single one.
 fn built_in_lessons(name: &str) -> Vec<&'static str> {
     if name == LEARN_PAXOS {
-        return Catalogue::default()
-            .learning_path(&Progress::default())
+        return Progress::default()
+            .learning_path(Catalogue::default())
             .iter()
             .map(|lesson| lesson.entry.slug)
             .chain([FIRST_LESSON])

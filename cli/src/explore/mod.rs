@@ -7,10 +7,8 @@ mod spec;
 use crate::arguments::{Explore, ExploreProtocol, Model};
 use anstream::{eprintln, println};
 use anyhow::{Result, bail};
+use app::{ballot_failure_words, preset_words, random_failure_words, random_pass_words, random_search_words};
 use indicatif::{ProgressBar, ProgressStyle};
-use paxoscope::app::{
-    ballot_failure_words, preset_words, random_failure_words, random_pass_words, random_search_words,
-};
 use paxoscope::check::{
     BallotSearch, Bounds, Counterexample, Finder, Goal, Limit, Outcome, Property, RandomSearch, Search,
     SearchProgress, Shortage, StandardCheck, Verdict, Violation, judge,

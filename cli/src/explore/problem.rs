@@ -3,7 +3,7 @@
 use crate::arguments::{ExploreProtocol, Export};
 use crate::export::load_run;
 use anyhow::{Context as _, Result, anyhow, bail, ensure};
-use paxoscope::app::loopless;
+use app::loopless;
 use paxoscope::check::{Bounds, BoundsError, Goal, Preset, RandomSearch, properties};
 use paxoscope::protocol::Setup;
 use paxoscope::share::{parse_cluster, write_cluster};

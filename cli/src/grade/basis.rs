@@ -5,7 +5,7 @@ use super::work::{Work, columns};
 use crate::arguments::Grade;
 use crate::course::{CourseFolder, LEARN_PAXOS, Weights, slug_of, suggestion};
 use anyhow::{Result, ensure};
-use paxoscope::app::homework::{AnswerKey, KeyLesson};
+use app::homework::{AnswerKey, KeyLesson};
 
 /// The name of the course's own lessons in `graded`.
 const OWN: &str = "own";

@@ -1,7 +1,7 @@
 //! Finds stray copies of lessons and questions. They lower every mark, and no single file shows it.
 
 use super::basis::Basis;
-use paxoscope::app::homework::{KeyItem, KeyLesson};
+use app::homework::{KeyItem, KeyLesson};
 use std::collections::BTreeSet;
 
 /// The words that file managers and synchronization services add to the name of a copy.

@@ -3,7 +3,7 @@
 use super::uploader::{System, Uploader};
 use crate::files::{self, has_extension};
 use anyhow::{Context, Result, ensure};
-use paxoscope::app::homework::{HandIn, HandInError};
+use app::homework::{HandIn, HandInError};
 use paxoscope::share::{decode_text, peek_text};
 use std::fs::File;
 use std::io::{BufReader, Cursor, Read, Seek};

@@ -2,7 +2,7 @@
 
 use super::report::printable;
 use super::roster::Row;
-use paxoscope::app::homework::{AnswerKey, ItemMark, KeyItem, Marks};
+use app::homework::{AnswerKey, ItemMark, KeyItem, Marks};
 use std::cmp::Reverse;
 
 const LISTED_MAX: usize = 10;

@@ -155,7 +155,7 @@ impl Name {
 
 /// A student number without case, spaces, punctuation and leading zeros.
 pub fn normal_number(number: &str) -> String {
-    let id = paxoscope::app::homework::Student::new("", number).id();
+    let id = app::homework::Student::new("", number).id();
     let digits = id.trim_start_matches('0');
     if digits.is_empty() { id } else { digits.to_owned() }
 }

@@ -10,7 +10,7 @@ use super::uploader::Uploader;
 use super::work::{Work, shortened};
 use crate::files::has_extension;
 use anyhow::Result;
-use paxoscope::app::homework::{AnswerKey, HandIn, Student};
+use app::homework::{AnswerKey, HandIn, Student};
 use std::cmp::Reverse;
 use std::collections::{BTreeMap, BTreeSet};
 

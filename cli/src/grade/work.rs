@@ -3,7 +3,7 @@
 use super::lab::{ProgramId, Programs, Verdict, Verdicts};
 use crate::course::Weights;
 use anyhow::Result;
-use paxoscope::app::homework::{AnswerKey, Caveat, HandIn, ItemMark, Marks};
+use app::homework::{AnswerKey, Caveat, HandIn, ItemMark, Marks};
 use paxoscope::protocol::script::LabStage;
 
 /// Long lists of answers are cut off after this many.

@@ -6,9 +6,9 @@ use super::{
     Page, Playback, Pointer, PresentationAction, Quiz, Request, Simulation, TimeChange, ViewChange,
     WhatIfAction,
 };
-use crate::app::Route;
-use crate::scene::{Target, Verb};
-use crate::text::say;
+use crate::Route;
+use scene::{Target, Verb};
+use text::say;
 
 /// A command with its shortcuts, label and precondition.
 #[derive(Clone, Copy)]
@@ -333,7 +333,7 @@ mod tests {
     #[test]
     fn every_command_has_a_label() {
         for command in COMMANDS {
-            assert!(crate::text::has(&format!("command-{}", command.id)), "{}", command.id);
+            assert!(text::has(&format!("command-{}", command.id)), "{}", command.id);
         }
     }
 

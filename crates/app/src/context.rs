@@ -1,11 +1,11 @@
 //! What a feature may know about the screen.
 
 use super::{Guess, LessonPage, MeasurementPage, Page, PresentationState, Section};
-use crate::lesson::Catalogue;
+use lesson::Catalogue;
 
 /// What is on the screen.
 #[derive(Clone, Copy)]
-pub(crate) struct Context<'a> {
+pub struct Context<'a> {
     pub page: &'a Page,
     pub guess: Option<&'a Guess>,
     pub catalogue: Catalogue,
@@ -38,7 +38,7 @@ impl<'a> Context<'a> {
     }
 
     /// The lab and the editor replay the run themselves after every edit.
-    pub(crate) fn can_ask_what_if(self) -> bool {
+    pub fn can_ask_what_if(self) -> bool {
         match self.page {
             Page::Section(section) => matches!(section, Section::Compare(_)),
             Page::Lesson(_) | Page::Sandbox(_) => {

@@ -6,7 +6,7 @@
 use super::lesson::task::Graded;
 use super::storage::runs::SavedRun;
 use super::{Guess, Navigation, Page, Problem, Request, Route, Sandbox, Section, Session};
-use crate::sim::{History, MomentId};
+use sim::{History, MomentId};
 use std::rc::Rc;
 
 /// A change outside a feature's own state. The root makes these in order.
@@ -101,17 +101,17 @@ impl Claim {
 #[cfg(test)]
 mod tests {
     use super::*;
-    use crate::app::{CheckAction, Checker, WhatIfAction, what_if::WhatIf};
-    use crate::sim::replay::Change;
+    use crate::{CheckAction, Checker, WhatIfAction, what_if::WhatIf};
+    use sim::replay::Change;
 
     #[test]
     fn what_if_works_on_a_page_alone() {
-        let session = Session::new(crate::share::default_cluster().into(), crate::text::Terms::Standard);
-        let context = crate::app::Context {
+        let session = Session::new(lesson::share::default_cluster().into(), text::Terms::Standard);
+        let context = crate::Context {
             page: &Page::Sandbox(Sandbox::new(session, None)),
             guess: None,
-            catalogue: crate::lesson::Catalogue::default(),
-            presentation: crate::app::PresentationState::default(),
+            catalogue: lesson::Catalogue::default(),
+            presentation: crate::PresentationState::default(),
             is_writing: false,
             is_in_what_if: false,
         };
@@ -124,7 +124,7 @@ mod tests {
         else {
             panic!("{effects:?}")
         };
-        assert_eq!(replay.history.world().setup().with_role(crate::protocol::Role::Acceptor).count(), 5);
+        assert_eq!(replay.history.world().setup().with_role(protocol::Role::Acceptor).count(), 5);
     }
 
     #[test]

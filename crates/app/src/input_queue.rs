@@ -1,12 +1,16 @@
-//! Passes the page's input to the reducer in order, and holds it back while a worker runs the student's code.
+//! Passes the page's input to the reducer in order, and holds it back while the page waits for a download or for a
+//! worker that runs the student's code.
 //!
-//! `protocol/script/remote.rs` explains how a change is attempted.
+//! `protocol::script::remote` and `text::content` explain how a change is attempted.
 
-use crate::app::{AppState, LabAction, Request};
-use crate::protocol::script::remote::{Missing, Results};
-use crate::tools::WorkerRequest;
+use crate::{AppState, LabAction, Page, Request, Section};
+use lesson::Answer;
+use lesson::construction::Construction;
+use protocol::script::remote::{Missing, Results};
 use std::collections::VecDeque;
 use std::rc::Rc;
+use text::{content, current_language, language_files, set_language};
+use tools::WorkerRequest;
 
 /// The application state, with the requests that have yet to change it.
 pub struct InputQueue {
@@ -19,17 +23,20 @@ pub struct InputQueue {
     has_asked: bool,
     /// The id of the last message to the worker.
     id: u32,
-    worker: WorkerStatus,
+    is_worker_busy: bool,
+    /// Whether the first request waits for a download.
+    is_downloading: bool,
+    /// The requests whose downloads have failed.
+    postponed: Vec<Request>,
 }
 
-#[derive(Clone, Copy, PartialEq)]
-enum WorkerStatus {
-    Idle,
-    Busy,
-    /// No worker can start, so the code runs on the page's thread.
-    Unavailable,
-    /// The code runs on the page's thread for the first request only.
-    Skipped,
+/// Something that the page downloads after it has started.
+#[derive(Clone, Debug, PartialEq)]
+pub enum Download {
+    /// These files of [`text::content`].
+    Content(Vec<&'static str>),
+    /// The worker's module.
+    Worker,
 }
 
 /// What the page must do next.
@@ -38,6 +45,8 @@ pub enum QueueOutcome {
     Show(Rc<AppState>),
     /// Sends this message with this id to the worker.
     Ask(u32, String),
+    /// Runs the queue again once this has arrived.
+    Fetch(Download),
     /// Waits for the worker.
     Wait,
 }
@@ -52,23 +61,31 @@ impl InputQueue {
             results: Results::default(),
             has_asked: false,
             id: 0,
-            worker: WorkerStatus::Idle,
+            is_worker_busy: false,
+            is_downloading: false,
+            postponed: Vec::new(),
         }
     }
 
-    /// Adds a request. An edit replaces a waiting one, so that typing never falls behind.
+    /// Adds a request. An edit replaces a waiting one, so that typing never falls behind. Likewise, a new
+    /// address replaces one that waits for a download.
     pub fn push(&mut self, request: Request) {
         let is_edit = |request: &Request| matches!(request, Request::Lab(LabAction::Edit(_)));
         if is_edit(&request) && self.requests.back().is_some_and(is_edit) {
             self.requests.pop_back();
+        }
+        let is_navigation = |request: &Request| matches!(request, Request::Navigation(_));
+        if is_navigation(&request) {
+            self.postponed.retain(|request| !is_navigation(request));
+            self.requests.pop_front_if(|first| self.is_downloading && is_navigation(first));
         }
         self.requests.push_back(request);
     }
 
     /// Handles the worker's reply.
     pub fn receive(&mut self, id: u32, reply: &str) {
-        if self.worker == WorkerStatus::Busy && id == self.id {
-            self.worker = WorkerStatus::Idle;
+        if self.is_worker_busy && id == self.id {
+            self.is_worker_busy = false;
             match serde_json::from_str(reply) {
                 Ok(results) => self.results.extend(results),
                 Err(_) => self.results.stop(),
@@ -78,39 +95,52 @@ impl InputQueue {
 
     /// Records that the worker has crashed or was ended. The nodes that wait for it stop with an error.
     pub fn give_up(&mut self) {
-        if self.worker == WorkerStatus::Busy {
-            self.worker = WorkerStatus::Idle;
+        if std::mem::take(&mut self.is_worker_busy) {
             self.results.stop();
         }
     }
 
-    /// Records that no worker can start.
-    pub fn do_without_worker(&mut self) {
-        self.worker = WorkerStatus::Unavailable;
-    }
-
-    /// Handles the first request without the worker, which has failed on it.
-    pub fn retry_without_worker(&mut self) {
-        if self.worker == WorkerStatus::Busy {
-            self.worker = WorkerStatus::Skipped;
+    /// Sets the first request aside, because its download has failed. Returns false if there is no state to go on with.
+    pub fn postpone(&mut self) -> bool {
+        if self.state.is_some() {
+            self.postponed.extend(self.requests.pop_front());
         }
+        self.state.is_some()
     }
 
-    /// Handles the waiting requests, as far as that is possible without the worker.
-    pub fn run(&mut self) -> QueueOutcome {
-        while self.worker != WorkerStatus::Busy {
+    /// Removes and returns the requests that were set aside.
+    pub fn take_postponed(&mut self) -> Vec<Request> {
+        std::mem::take(&mut self.postponed)
+    }
+
+    /// Handles the waiting requests, as far as that is possible. `has_worker` says whether the worker's module has arrived.
+    pub fn run(&mut self, has_worker: bool) -> QueueOutcome {
+        self.is_downloading = false;
+        while !self.is_worker_busy {
             if let Some(state) = self.state.as_ref().filter(|_| self.requests.is_empty()) {
                 return QueueOutcome::Show(Rc::clone(state));
             }
-            match self.attempt() {
-                Ok(next) => self.commit(next),
+            let language = current_language();
+            let (result, missed) = self.attempt();
+            let download = match result {
+                _ if !missed.is_empty() => Download::Content(missed),
+                Ok(next) => {
+                    self.commit(next);
+                    continue;
+                }
+                Err(_) if !has_worker => Download::Worker,
                 Err(missing) => return self.ask(&missing),
-            }
+            };
+            // The language is the one thing that an attempt changes outside its copy.
+            set_language(language);
+            self.is_downloading = true;
+            return QueueOutcome::Fetch(download);
         }
         QueueOutcome::Wait
     }
 
-    fn attempt(&mut self) -> Result<AppState, Missing> {
+    /// Also returns the files that the attempt lacked.
+    fn attempt(&mut self) -> (Result<AppState, Missing>, Vec<&'static str>) {
         let change = || {
             let next = match self.state.as_deref().zip(self.requests.front()) {
                 Some((state, request)) => {
@@ -121,12 +151,11 @@ impl InputQueue {
                 None => (self.start)(),
             };
             next.page.measure_lab_cards();
+            read_shown_content(&next);
             next
         };
-        match self.worker {
-            WorkerStatus::Unavailable | WorkerStatus::Skipped => Ok(change()),
-            WorkerStatus::Idle | WorkerStatus::Busy => self.results.attempt(change),
-        }
+        content::take_missed();
+        (self.results.attempt(change), content::take_missed())
     }
 
     fn commit(&mut self, next: AppState) {
@@ -134,9 +163,6 @@ impl InputQueue {
             self.requests.pop_front();
         }
         self.has_asked = false;
-        if self.worker == WorkerStatus::Skipped {
-            self.worker = WorkerStatus::Idle;
-        }
         if self.results.is_stopped() {
             self.results = Results::default();
         }
@@ -148,9 +174,28 @@ impl InputQueue {
         if !std::mem::replace(&mut self.has_asked, true) {
             self.results = Results::default();
         }
-        self.worker = WorkerStatus::Busy;
+        self.is_worker_busy = true;
         self.id += 1;
         let calls = serde_json::to_string(missing).expect("calls are plain data");
         QueueOutcome::Ask(self.id, WorkerRequest::Calls(&calls).write(self.id))
+    }
+}
+
+/// Reads the files that the views of a state will need. A page with a run needs no other lesson than its own, which the
+/// reducer has read.
+fn read_shown_content(state: &AppState) {
+    content::require(language_files());
+    for deck in Construction::decks() {
+        deck.name();
+    }
+    // With a stand-in, the reducer may have ended up on another page.
+    if content::has_missed() {
+        return;
+    }
+    let is_lecture = state.lectures.open(state.context()).is_some();
+    match state.page {
+        Page::Section(Section::Front) if state.search_query.is_empty() && !is_lecture => _ = Answer::all(),
+        Page::Lesson(_) | Page::Sandbox(_) if !is_lecture => {}
+        _ => _ = content::require(content::in_language(current_language())),
     }
 }

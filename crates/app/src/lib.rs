@@ -1,8 +1,10 @@
-//! The application logic: state, actions, the reducer and the command table. It depends on neither Yew nor the browser.
+//! The application logic: state, actions, the reducer and the command table. It depends on neither Yew nor the browser,
+//! so the tests and the command use it too. [`article`] renders lessons as HTML.
 //!
 //! Components send a [`Request`] to a single reducer, in `root`, which passes it to a feature. The toolbar, shortcuts, help
 //! dialog and presentation remote share one command table.
 
+pub mod article;
 mod catalogue;
 mod checker;
 mod class;
@@ -33,30 +35,29 @@ mod view;
 mod what_if;
 mod worker;
 
-pub use catalogue::comparison::ComparedScript;
-pub(crate) use catalogue::comparison::SCRIPTS;
+pub use catalogue::comparison::{ComparedScript, SCRIPTS};
 pub use catalogue::duel;
 pub use catalogue::entry::{Chapter, FIRST_LESSON, ListEntry, Reading};
 pub use catalogue::lists::SyllabusView;
+pub use catalogue::search::{search, search_lessons};
 pub use catalogue::section::{LearnPart, Section};
-pub(crate) use catalogue::starts::SERVERS;
-pub use catalogue::starts::{StartGroup, StartKind};
-pub use checker::challenges::{CHALLENGES, Challenge, ChallengeOutcome, ChallengeView, TakenUp};
+pub use catalogue::starts::{SERVERS, StartGroup, StartKind};
+pub use checker::challenges::{CHALLENGES, Challenge, ChallengeOutcome, ChallengeView};
 pub use checker::finding::{FindingView, goals, loopless, unsplit};
-pub use checker::{CheckAction, Checker, Finding};
-pub(crate) use class::{
-    Class, Room,
-    view::{Bar, ClassPanel, Warning as ClassWarning},
+pub use checker::preset::preset_words;
+pub use checker::random::{
+    ballot_failure_words, random_failure_words, random_pass_words, random_search_words,
 };
-pub use class::{ClassAction, ClassVisit};
-pub use command::{Command, KeyPress, commands, is_enabled, request_for};
-pub(crate) use context::Context;
+pub use checker::{CheckAction, Checker, Finding};
+pub use class::view::{Bar, ClassPanel, Warning as ClassWarning};
+pub use class::{Class, ClassAction, ClassVisit, Room};
+pub use command::{Command, KeyPress, commands, hint_for, is_enabled, request_for};
 pub use course::CourseAction;
 pub use course::exam::{ExamProblem, exam};
-pub use course::path::{CoursePart, PathLesson};
-pub use course::scores::{Score, Scores, TestAttempt};
-pub(crate) use feature::Effect;
-pub use input_queue::{InputQueue, QueueOutcome};
+pub use course::path::PathLesson;
+pub use course::review::OptionOrder;
+pub use course::scores::{Score, Scores};
+pub use input_queue::{Download, InputQueue, QueueOutcome};
 pub use lab::record::LabRecord;
 pub use lab::view::{LabView, VerdictsView, stage_title};
 pub use lab::{LabAction, LabTab};
@@ -68,17 +69,18 @@ pub use lesson::page::LessonPage;
 pub use lesson::played::PlayedLesson;
 pub use lesson::task::{TaskAction, TaskStatus, TaskView};
 pub use lesson::tour::TourStop;
+pub use measurement::{MeasurementAction, MeasurementPage, Measuring};
+pub use node_view::{Actual, NodeViewAction, PossibleView};
 pub use page::{Page, Sandbox};
 pub use playback::branches::RunsAction;
 pub use playback::duel::DuelAnswer;
 pub use playback::goal::Goal;
-pub use playback::run_to::{GOAL_STEPS_MAX, Leap};
 pub use playback::session::Session;
-pub use presentation::report::{AudienceQuestion, PresenterReport};
+pub use playback::timed::ClockAction;
+pub use presentation::layout::{GridPlace, SlideLayout};
+pub use presentation::report::PresenterReport;
+pub use presentation::slides::{Backdrop, Slide, SlideCard};
 pub use presentation::{Pointer, PresentationAction, PresentationState, PresentationView};
-pub(crate) use presentation::{
-    layout::GridPlace, layout::SlideLayout, slides::Backdrop, slides::Slide, slides::SlideCard,
-};
 pub use problem::{Problem, warnings_of};
 pub use request::{
     Jump, MessageAction, Navigation, Playback, PreferenceChange, Quiz, Request, Simulation, Transfer,
@@ -87,9 +89,9 @@ pub use request::{
 pub use root::modes::Mode;
 pub use route::{Route, RouteError, is_same_place};
 pub use sandbox::draft::{ApartDraft, Draft, WordsDraft};
-pub use sandbox::guided_duel::DuelHint;
-pub(crate) use sandbox::guided_duel::{new_cluster, new_sandbox};
+pub use sandbox::guided_duel::{DuelHint, new_cluster, new_sandbox};
 pub use sandbox::prediction::Guess;
+pub use sandbox::restrictions::describe_restrictions;
 pub use state::{AppState, Kept, first_sandbox};
 pub use storage::backup::Backup;
 pub use storage::bundle::{UnpackError, Unpacker, picture_places};
@@ -99,26 +101,18 @@ pub use storage::progress::{Progress, Theme};
 pub use storage::runs::{Saved, merge_changed};
 pub use storage::site::{merge_fields, storage_scope};
 pub use storage::work::{Stored, Work};
-pub use view::announcement::Announcement;
-pub(crate) use view::announcement::Feedback;
+pub use view::announcement::{Announcement, Feedback, task_feedback};
 pub use view::dialog::{DialogKind, ExportFormat};
-pub use view::layout::Exhibit;
-pub use view::layout::{DiagramPlace, Layout, LayoutChange, Preferences};
-pub use view::locale::{Locale, LocaleSource};
+pub use view::key_hint::KeyHint;
+pub use view::layout::{DiagramPlace, Exhibit, Layout, LayoutChange};
+pub use view::locale::LocaleSource;
 pub use view::time_view::{LaneChange, TimeChange, TimeTab, TimeView};
 pub use what_if::{ComparedProtocol, FoundView, SearchView, WhatIfAction, WhatIfView};
-pub use worker::requests::{Finished, RequestQueue, ToolsAction, Waiting};
-pub use {command::hint_for, view::key_hint::KeyHint};
-pub(crate) use {
-    measurement::Measuring, sandbox::restrictions::describe_restrictions, view::announcement::task_feedback,
-};
-pub use {
-    measurement::{MeasurementAction, MeasurementPage},
-    playback::timed::ClockAction,
-};
+pub use worker::requests::{Finished, ToolsAction, Waiting};
 
-pub use checker::preset::preset_words;
-pub use checker::random::ballot_failure_words;
-pub use checker::random::{random_failure_words, random_pass_words, random_search_words};
-pub use course::review::OptionOrder;
-pub use node_view::{Actual, NodeViewAction, PossibleView};
+pub(crate) use checker::challenges::TakenUp;
+pub(crate) use context::Context;
+pub(crate) use feature::Effect;
+pub(crate) use playback::run_to::Leap;
+pub(crate) use view::locale::Locale;
+pub(crate) use worker::requests::RequestQueue;

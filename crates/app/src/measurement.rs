@@ -2,18 +2,18 @@
 //! then their curves.
 
 use super::{Context, Effect, PresenterReport, Problem, Section};
-use crate::app::Route;
-use crate::scene::measurement::{conditions, question, rows};
-use crate::share::{Run, parse_measurement, write_measurement};
-use crate::sim::{Distribution, History, Measurement, Timing};
-use crate::text::Terms;
-use crate::tools::WorkerRequest;
+use crate::Route;
+use lesson::share::{Run, parse_measurement, write_measurement};
+use scene::measurement::{conditions, question, rows};
+use sim::{Distribution, History, Measurement, Timing};
 use std::rc::Rc;
+use text::Terms;
+use tools::WorkerRequest;
 
 /// The address of the page.
 #[derive(Clone, Debug, PartialEq)]
 pub struct MeasurementPage {
-    pub(crate) measurement: Rc<Measurement>,
+    pub measurement: Rc<Measurement>,
     /// The measurement as the address has it.
     code: Rc<str>,
     /// Whether the runs have been asked for.
@@ -100,7 +100,7 @@ impl MeasurementPage {
         is_blank: bool,
     ) -> PresenterReport {
         let results = rows(&self.measurement, results);
-        let titles = crate::scene::measurement::Row::titles();
+        let titles = scene::measurement::Row::titles();
         let figures = results.iter().filter(|_| self.is_run).map(|row| {
             let cells = titles.iter().zip(row.cells()).skip(1).map(|(title, cell)| format!("{title} {cell}"));
             format!("{}: {}", row.label, cells.collect::<Vec<_>>().join(", "))
@@ -152,7 +152,7 @@ impl Measuring {
     }
 
     /// A page's distributions so far. There are none before it is run.
-    pub(crate) fn results(&self, page: &MeasurementPage) -> &[Distribution] {
+    pub fn results(&self, page: &MeasurementPage) -> &[Distribution] {
         if page.is_run && Some(&page.code) == self.code.as_ref() { &self.results } else { &[] }
     }
 
@@ -162,12 +162,12 @@ impl Measuring {
     }
 
     /// The index of the timing that the sliders change.
-    pub(crate) fn selected(&self, page: &MeasurementPage) -> usize {
+    pub fn selected(&self, page: &MeasurementPage) -> usize {
         self.selected.min(page.measurement.timings.len() - 1)
     }
 
     /// Whether a page lacks moves that the user has just made on the stage.
-    pub(crate) fn omits_moves(&self, page: &MeasurementPage) -> bool {
+    pub fn omits_moves(&self, page: &MeasurementPage) -> bool {
         Some(&page.code) == self.abridged.as_ref()
     }
 

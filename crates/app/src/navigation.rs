@@ -6,10 +6,10 @@ use super::what_if::WhatIf;
 use super::{
     AppState, CheckAction, Effect, Jump, LessonPage, Navigation, Page, Problem, Sandbox, Section, Session,
 };
-use crate::app::Route;
-use crate::protocol::Setup;
-use crate::scene::erratum_notice;
-use crate::sim::{History, MomentId, Schedule};
+use crate::Route;
+use protocol::Setup;
+use scene::erratum_notice;
+use sim::{History, MomentId, Schedule};
 use std::mem::discriminant;
 use std::rc::Rc;
 

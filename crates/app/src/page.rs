@@ -1,9 +1,9 @@
 //! The open page, and the run that it holds.
 
 use super::{LessonPage, PlayedLesson, Section, Session};
-use crate::app::Route;
-use crate::share::Run;
-use crate::sim::{History, MomentId};
+use crate::Route;
+use lesson::share::Run;
+use sim::{History, MomentId};
 use std::rc::Rc;
 
 /// A page of the application.
@@ -79,7 +79,7 @@ impl Page {
     }
 
     /// Whether this is a sandbox whose nodes run a student's code.
-    pub(crate) fn is_lab(&self) -> bool {
+    pub fn is_lab(&self) -> bool {
         matches!(self, Page::Sandbox(_)) && self.script().is_some()
     }
 
@@ -100,7 +100,7 @@ impl Page {
     }
 
     /// The lesson that is shown. Unlike [`Page::lesson`], it is `None` in a sandbox that was opened from a lesson.
-    pub(crate) fn shown_lesson(&self) -> Option<&LessonPage> {
+    pub fn shown_lesson(&self) -> Option<&LessonPage> {
         if let Page::Lesson(page) = self { Some(page) } else { None }
     }
 
@@ -141,7 +141,7 @@ impl Page {
     }
 
     /// Applies a change to the cursor, then updates a lesson's stop to match.
-    pub(in crate::app) fn move_cursor(&mut self, change: impl FnOnce(&mut Session)) {
+    pub(crate) fn move_cursor(&mut self, change: impl FnOnce(&mut Session)) {
         self.pause();
         self.with_session(|session| {
             change(session);
@@ -152,18 +152,18 @@ impl Page {
         }
     }
 
-    pub(in crate::app) fn pause(&mut self) {
+    pub(crate) fn pause(&mut self) {
         self.with_session(|session| session.is_playing = false);
     }
 
-    pub(in crate::app) fn with_session(&mut self, change: impl FnOnce(&mut Session)) {
+    pub(crate) fn with_session(&mut self, change: impl FnOnce(&mut Session)) {
         if let Some(session) = self.session_mut() {
             change(session);
         }
     }
 
     /// The lesson that is shown, or the one that the sandbox was opened from.
-    pub(crate) fn lesson(&self) -> Option<&LessonPage> {
+    pub fn lesson(&self) -> Option<&LessonPage> {
         match self {
             Page::Lesson(page) => Some(page),
             Page::Sandbox(sandbox) => sandbox.origin.as_deref(),

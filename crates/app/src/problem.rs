@@ -1,14 +1,16 @@
 //! User-facing errors, with messages that explain how to fix them.
 
-use crate::app::RouteError;
-use crate::check::BoundsError;
-use crate::protocol::script::limits;
-use crate::protocol::{ConfigWarning, Setup, saturating_u32};
-use crate::share::{LinkError, LinkTooLong, RunError, file_warning, itf_warning, shortened, too_large_words};
-use crate::sim::NotEnabled;
-use crate::text::Label as _;
-use crate::text::{Arg, say};
-use crate::tools::words_of_bounds;
+use crate::RouteError;
+use check::BoundsError;
+use lesson::share::{
+    LinkError, LinkTooLong, RunError, file_warning, itf_warning, shortened, too_large_words,
+};
+use protocol::script::limits;
+use protocol::{ConfigWarning, Setup, saturating_u32};
+use sim::NotEnabled;
+use text::Label as _;
+use text::{Arg, say};
+use tools::words_of_bounds;
 
 /// A recoverable error. It leaves the rest of the state unchanged.
 #[derive(Clone, Debug, PartialEq, thiserror::Error)]

@@ -6,10 +6,10 @@ use super::{
     LabAction, LayoutChange, LocaleSource, PresentationAction, Problem, Progress, RunsAction, Stored,
     TaskAction, TimeChange, ToolsAction, WhatIfAction, Work,
 };
-use crate::app::Route;
-use crate::protocol::{Map, NodeId, Setup};
-use crate::scene::{Size, Target, Verb};
-use crate::sim::{Event, MomentId, MsgId, Schedule};
+use crate::Route;
+use protocol::{Map, NodeId, Setup};
+use scene::{Size, Target, Verb};
+use sim::{Event, MomentId, MsgId, Schedule};
 use std::rc::Rc;
 
 /// A request to change the application state. Each variant belongs to one feature.
@@ -112,7 +112,7 @@ pub enum Playback {
     /// Set the scheduler.
     SetSchedule(Schedule),
     /// Keep up a duel, or end it.
-    Duel(crate::app::DuelAnswer),
+    Duel(crate::DuelAnswer),
 }
 
 /// A move along the current branch or lesson. It pauses playback.
@@ -140,7 +140,7 @@ pub enum Simulation {
     /// Apply an event.
     Do(Event),
     /// Give a node a new request with this text.
-    Submit(crate::protocol::NodeId, String),
+    Submit(protocol::NodeId, String),
     /// Apply the n-th enabled event, or give the n-th answer, counting from 1.
     Choose(usize),
     /// Apply a verb to this target, or else to the selection.
@@ -278,7 +278,7 @@ pub enum Transfer {
     /// Download the log grid or ballot table in this picture format, under this title.
     ExportGrid(ExportFormat, Rc<str>),
     /// The same for the answer to a question.
-    ExportExplanation(ExportFormat, Rc<str>, crate::scene::causes::Why),
+    ExportExplanation(ExportFormat, Rc<str>, scene::causes::Why),
     /// Browser storage has this work, from an earlier visit or another tab.
     Stored(Work, Stored),
     /// The browser refuses to store exactly these kinds of work, because its storage is full or disabled.

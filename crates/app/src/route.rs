@@ -2,19 +2,19 @@
 
 use super::catalogue::section::segments;
 use super::{CHALLENGES, Section};
-use crate::check::Experiment;
-use crate::lesson::Entry;
-use crate::protocol::Setup;
-use crate::protocol::script::LabStage;
-use crate::share::{
+use check::Experiment;
+use lesson::Entry;
+use lesson::share::{
     ClusterError, LinkError, OWN_LINK, OwnPlace, Run, heading_of, parse_cluster, parse_measurement,
     parse_payload, repaired, shortened, unescaped, unwrapped, without_language, without_tracking,
     write_cluster, write_link,
 };
-use crate::sim::replay::Changes;
-use crate::text::say;
+use protocol::Setup;
+use protocol::script::LabStage;
+use sim::replay::Changes;
 use std::fmt;
 use std::str::FromStr;
+use text::say;
 
 /// The maximum length of a route, in bytes. Only encoded runs and custom lessons can be longer.
 const LENGTH_MAX: usize = 4000;
@@ -228,7 +228,7 @@ pub fn is_same_place(a: &str, b: &str) -> bool {
 #[cfg(test)]
 mod tests {
     use super::*;
-    use crate::share::{default_cluster, language_of, with_language};
+    use lesson::share::{default_cluster, language_of, with_language};
 
     #[test]
     fn every_route_round_trips() {

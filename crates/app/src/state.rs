@@ -21,11 +21,11 @@ use super::{
     Author, Checker, DialogKind, Guess, Layout, LessonCache, Locale, Page, PresentationState, Problem,
     Progress, RequestQueue, Sandbox, Saved, Scores, Session, TimeView,
 };
-use crate::app::Route;
-use crate::lesson::Catalogue;
-use crate::scene::{Marks, Size, Target, View};
-use crate::share::default_cluster;
-use crate::sim::MomentId;
+use crate::Route;
+use lesson::Catalogue;
+use lesson::share::default_cluster;
+use scene::{Marks, Size, Target, View};
+use sim::MomentId;
 use std::rc::Rc;
 
 /// The state of the whole application.
@@ -79,7 +79,7 @@ pub struct AppState {
     #[as_mut]
     pub lab: Lab,
     #[as_mut]
-    pub(crate) lectures: Lectures,
+    pub lectures: Lectures,
     /// A message that something has succeeded, until the user moves on.
     pub notice: Option<String>,
     /// The notice that the latest import of a backup has given.
@@ -92,7 +92,7 @@ pub struct AppState {
     pub(super) round_bar: RoundBar,
     pub(super) node_view: super::node_view::NodeView,
     #[as_mut]
-    pub(crate) what_if: WhatIf,
+    pub what_if: WhatIf,
     /// The page beneath *What if…*.
     pub(crate) origin: Option<Rc<Origin>>,
     pub(super) reconfiguration: Option<Rc<Reconfiguration>>,
@@ -196,7 +196,7 @@ impl AppState {
         }
     }
 
-    pub(crate) fn class(&self) -> Option<&Rc<Class>> {
+    pub fn class(&self) -> Option<&Rc<Class>> {
         self.classroom.class()
     }
 
@@ -247,7 +247,7 @@ impl AppState {
     }
 
     /// Scales a duration at normal speed to the current speed.
-    pub(crate) fn at_speed(&self, ms: u32) -> u32 {
+    pub fn at_speed(&self, ms: u32) -> u32 {
         if self.speed < 0 { ms << -self.speed } else { ms >> self.speed }
     }
 }

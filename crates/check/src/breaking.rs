@@ -8,9 +8,9 @@ use super::{
     Counterexample, Goal, Invariant, Outcome, Preset, Property, RandomSearch, StandardCheck, Violation,
     checks,
 };
-use crate::protocol::{NodeSet, Set, Setup};
-use crate::sim::{ClockEvent, Event, History, World};
+use protocol::{NodeSet, Set, Setup};
 use serde::{Deserialize, Serialize};
+use sim::{ClockEvent, Event, History, World};
 use std::collections::VecDeque;
 use std::rc::Rc;
 
@@ -18,7 +18,7 @@ use std::rc::Rc;
 const RUNS_FROM_MOMENT: u64 = 3_000;
 const RUNS_FROM_START: u64 = 20_000;
 
-pub(crate) struct BreakingSearch {
+pub struct BreakingSearch {
     /// The random searches that are left, each with the run up to its root.
     stages: VecDeque<SearchStart>,
     /// The standard check with the replay's rules, and the run up to its root.
@@ -35,13 +35,13 @@ struct SearchStart {
 }
 
 /// A run that goes wrong. Its cursor is at the end.
-pub(crate) struct BreakingRun {
+pub struct BreakingRun {
     pub run: History,
     pub breakage: Breakage,
 }
 
 #[derive(Clone, Copy, Debug, PartialEq, Serialize, Deserialize)]
-pub(crate) struct Breakage {
+pub struct Breakage {
     pub harm: Harm,
     /// The number of steps that the run shares with the replay. `None` if it is on a cluster of the standard check.
     pub shared: Option<usize>,
@@ -49,7 +49,7 @@ pub(crate) struct Breakage {
 
 /// What goes wrong.
 #[derive(Clone, Copy, Debug, PartialEq, Serialize, Deserialize)]
-pub(crate) enum Harm {
+pub enum Harm {
     Unsafe,
     /// The run breaks an invariant of the proof, but no property.
     Invariant(Invariant),
@@ -57,7 +57,7 @@ pub(crate) enum Harm {
 }
 
 /// The end of a search.
-pub(crate) enum Conclusion {
+pub enum Conclusion {
     Found(Box<BreakingRun>),
     /// The search has used up this many random runs.
     AtLimit(u64),

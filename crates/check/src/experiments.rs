@@ -5,9 +5,9 @@
 use super::definitions::experiment::{Experiment, Experiments, Opening, Trouble};
 use super::protocols::checks;
 use super::{Bounds, Goal};
-use crate::protocol::saturating_u32;
-use crate::protocol::{SettingError, Setup};
-use crate::sim::History;
+use protocol::saturating_u32;
+use protocol::{SettingError, Setup};
+use sim::History;
 use std::rc::Rc;
 
 impl Experiments {

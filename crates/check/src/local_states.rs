@@ -4,15 +4,15 @@
 //! real runs do, so a state that is missing here is certainly unreachable. It also avoids all interleavings, which makes it
 //! quick enough to run after every move of a task.
 
-use crate::protocol::{
+use protocol::{
     Act, Input, Message, MessageKind, Node, NodeId, NodeSet, Role, Set, Timer, TimerChange, Value,
 };
-use crate::sim::{Event, Restrictions, World};
+use sim::{Event, Restrictions, World};
 
 /// The number of handler calls after which the analysis gives up.
 const CALLS_MAX: usize = 1_500;
 
-pub(crate) struct LocalStates {
+pub struct LocalStates {
     states: Vec<LocalState>,
     /// Each message with its sender and receiver.
     messages: Vec<(NodeId, NodeId, Message)>,

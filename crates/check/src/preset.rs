@@ -1,8 +1,8 @@
 //! Each protocol's standard check: a small cluster, and bounds that exercise the protocol's main features.
 
 use super::{BallotSearch, Finder, Goal, Preset, RandomSearch, StandardCheck, checks, properties};
-use crate::protocol::Setup;
-use crate::sim::{History, NotEnabled, World};
+use protocol::Setup;
+use sim::{History, NotEnabled, World};
 use std::rc::Rc;
 
 impl Preset {

@@ -8,8 +8,8 @@
 
 use super::properties::invariants::Monitor;
 use super::{Violation, checks};
-use crate::protocol::{Act, Value};
-use crate::sim::{Event, Packet, World};
+use protocol::{Act, Value};
+use sim::{Event, Packet, World};
 use std::mem::discriminant;
 use std::rc::Rc;
 

@@ -1,7 +1,7 @@
 //! Converts between Rhai's values and plain data.
 
-use crate::protocol::script::message::Payload;
-use crate::protocol::script::{Cause, Data, limits};
+use protocol::script::interpreter::Payload;
+use protocol::script::{Cause, Data, limits};
 use rhai::{Array, Dynamic, FnPtr, ImmutableString, Map};
 use std::collections::BTreeMap;
 
@@ -29,7 +29,7 @@ pub fn to_data(value: &Dynamic) -> Result<Data, Cause> {
 /// Describes a value in an error.
 pub fn describe(value: &Dynamic) -> String {
     let text = to_data(value).map_or_else(|_| type_name(value).to_owned(), |data| data.to_string());
-    crate::protocol::script::shortened(&text, 30)
+    protocol::script::shortened(&text, 30)
 }
 
 fn type_name(value: &Dynamic) -> &'static str {

@@ -1,7 +1,7 @@
 //! Finds changes that are lost because they go to a copy. Unlike Python, Rhai copies a map or an array on assignment.
 
 use super::syntax_tree::{first_link, last_link, line, method, starts_with_this, variable, walk};
-use crate::protocol::script::{Handler, LostChange};
+use protocol::script::{Handler, LostChange};
 use rhai::{AST, ASTNode, Expr, Position, Stmt};
 use std::collections::{BTreeMap, BTreeSet};
 

@@ -3,9 +3,9 @@
 use super::convert::{describe, size};
 use super::host::{self, Fallible, Trace, Tracer};
 use super::library;
-use crate::protocol::script::message::Payload;
-use crate::protocol::script::wire::ORDERINGS;
-use crate::protocol::script::{Cause, limits};
+use protocol::script::interpreter::ORDERINGS;
+use protocol::script::interpreter::Payload;
+use protocol::script::{Cause, limits};
 use rhai::debugger::{DebuggerCommand, DebuggerEvent};
 use rhai::{ASTNode, Array, Dynamic, Engine, EvalContext, Expr, FnPtr, INT, ImmutableString, Map, Stmt};
 use std::any::TypeId;

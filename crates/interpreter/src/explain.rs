@@ -4,10 +4,10 @@ use super::host::SIGNATURES;
 use super::outline::Outline;
 use super::python;
 use super::syntax_tree::line;
-use crate::protocol::script::call::Call;
-use crate::protocol::script::shortened;
-use crate::protocol::script::{Cause, Data, Handler, ScriptError};
-use crate::protocol::spelling::{Tolerance, suggestion};
+use protocol::script::interpreter::Call;
+use protocol::script::shortened;
+use protocol::script::{Cause, Data, Handler, ScriptError};
+use protocol::spelling::{Tolerance, suggestion};
 use rhai::{EvalAltResult, LexError, ParseError, ParseErrorType};
 use std::collections::BTreeMap;
 

@@ -2,12 +2,12 @@
 
 use super::convert::{describe, to_data};
 use super::syntax_tree::line;
-use crate::protocol::script::call::{Call, Effect, Input};
-use crate::protocol::script::cluster::Size;
-use crate::protocol::script::message::Payload;
-use crate::protocol::script::shortened;
-use crate::protocol::script::{Cause, Message, ScriptError, limits};
-use crate::protocol::{ProtocolMessage, Role, synod};
+use protocol::script::interpreter::Payload;
+use protocol::script::interpreter::Size;
+use protocol::script::interpreter::{Call, Effect, Input};
+use protocol::script::shortened;
+use protocol::script::{Cause, Message, ScriptError, limits};
+use protocol::{ProtocolMessage, Role, synod};
 use rhai::{Dynamic, Engine, EvalAltResult, INT, Position};
 use std::cell::RefCell;
 use std::collections::BTreeSet;

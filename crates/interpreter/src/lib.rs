@@ -1,4 +1,7 @@
-//! Compiles and runs scripts with Rhai. No Rhai type leaves this module.
+//! Compiles and runs a student's code with Rhai, for the protocol `script`.
+//!
+//! The crate exports only [`COMPILER`], so no Rhai type leaves it. The worker and the library's feature `full` register
+//! that. The page does not, which keeps Rhai out of its download.
 
 mod convert;
 mod copies;
@@ -11,31 +14,33 @@ mod outline;
 mod python;
 mod syntax_tree;
 
-use super::call::{Call, Reaction, State};
-use super::{Cause, Data, Handler, LabStage, LostChange, Misspelling, ScriptError, shortened};
 use engine::Interpreter;
 use host::Trace;
 use outline::Outline;
+use protocol::script::interpreter::{self, Analysis, Call, Compiler, Reaction, State};
+use protocol::script::{Cause, Data, Handler, LabStage, LostChange, ScriptError, shortened};
 use rhai::{AST, CallFnOptions, Dynamic, Scope, Stmt};
 use std::collections::BTreeSet;
 use std::rc::Rc;
 
-const SUPPLIED_CODE: &str = include_str!("../../../../static/lab/supplied.rhai");
+const SUPPLIED_CODE: &str = include_str!("../../../static/lab/supplied.rhai");
+
+/// Scripts run in a program that passes this to `inventory::submit!`.
+pub const COMPILER: Compiler = Compiler(|source, stage| Ok(Box::new(Script::compile(source, stage)?)));
 
 thread_local! {
     static INTERPRETER: Interpreter = Interpreter::new();
     static SUPPLIED: Script = Script::compile(SUPPLIED_CODE, LabStage::Whole).expect("the supplied code compiles");
 }
 
-/// A compiled script that has every handler which its stage does not supply.
-pub(super) struct Script {
+struct Script {
     ast: AST,
     outline: Outline,
     lost_changes: Vec<LostChange>,
 }
 
 impl Script {
-    pub fn compile(source: &str, stage: LabStage) -> Result<Self, ScriptError> {
+    fn compile(source: &str, stage: LabStage) -> Result<Self, ScriptError> {
         // Code that is copied from slides often has non-breaking spaces.
         let source = &source.replace('\u{a0}', " ");
         let ast = INTERPRETER
@@ -55,32 +60,28 @@ impl Script {
             }
         }
         if stage != LabStage::Whole {
-            SUPPLIED.with(|supplied| outline.literals.extend_from_slice(supplied.literals()));
+            SUPPLIED.with(|supplied| outline.literals.extend_from_slice(&supplied.outline.literals));
         }
         Ok(Script { lost_changes: copies::lost_changes(&ast), ast, outline })
     }
+}
 
-    /// The keys of each map literal, in source order.
-    pub fn literals(&self) -> &[Vec<String>] {
-        &self.outline.literals
+impl interpreter::Script for Script {
+    fn analysis(&self) -> Analysis {
+        Analysis {
+            literals: self.outline.literals.clone(),
+            misspellings: self.outline.misspellings.clone(),
+            lost_changes: self.lost_changes.clone(),
+        }
     }
 
-    pub fn misspellings(&self) -> &[Misspelling] {
-        &self.outline.misspellings
-    }
-
-    pub fn lost_changes(&self) -> &[LostChange] {
-        &self.lost_changes
-    }
-
-    /// Returns the fields that only accumulate, and that neither the script nor a supplied handler reads.
-    pub fn write_only_fields(&self, stage: LabStage) -> BTreeSet<String> {
+    fn write_only_fields(&self, stage: LabStage) -> BTreeSet<String> {
         SUPPLIED.with(|supplied| {
             history::write_only_fields(&[&self.ast, &supplied.ast][..=usize::from(stage != LabStage::Whole)])
         })
     }
 
-    pub fn run(&self, call: &Call) -> Reaction {
+    fn run(&self, call: &Call) -> Reaction {
         let handler = call.handler();
         let Some(function) = self.outline.definition(handler) else {
             // Code that never rejects may have a helper with the name of the optional handler.
@@ -136,7 +137,7 @@ impl Script {
 
 /// Runs a supplied handler, whose lines the student does not see.
 fn run_supplied(call: &Call) -> Reaction {
-    let reaction = SUPPLIED.with(|supplied| supplied.run(call));
+    let reaction = SUPPLIED.with(|supplied| interpreter::Script::run(supplied, call));
     let cause = |error: &ScriptError| match (call.handler(), call.arguments().get(2)) {
         (Handler::OnPromise, Some(voted)) if !matches!(voted, Data::Int(_)) => {
             Cause::NotAVote(shortened(&voted.to_string(), 30))

@@ -6,7 +6,7 @@
 
 use super::convert::{SIZE_MAX, size};
 use super::host::{Fallible, Tracer};
-use crate::protocol::script::{Cause, limits};
+use protocol::script::{Cause, limits};
 use rhai::packages::{self, Package};
 use rhai::{Array, Dynamic, Engine, FnPtr, INT, ImmutableString, NativeCallContext};
 
@@ -109,9 +109,9 @@ fn dedup(context: NativeCallContext<'_>, items: &mut Array, comparer: FnPtr) -> 
 mod tests {
     use super::super::INTERPRETER;
     use super::super::host::Trace;
-    use crate::protocol::Role;
-    use crate::protocol::script::call::{Call, Input};
-    use crate::protocol::script::cluster::Size;
+    use protocol::Role;
+    use protocol::script::interpreter::Size;
+    use protocol::script::interpreter::{Call, Input};
     use rhai::{Array, FnPtr, INT, ImmutableString, Map};
     use std::any::TypeId;
     use std::ops::{Range, RangeInclusive};

@@ -1,8 +1,8 @@
 //! The functions and field names of a script, for errors and cards.
 
 use super::syntax_tree::{constants, field, first_link, last_link, line, walk};
-use crate::protocol::script::{Cause, Handler, Misspelling, ScriptError, limits};
-use crate::protocol::spelling::{Tolerance, suggestion};
+use protocol::script::{Cause, Handler, Misspelling, ScriptError, limits};
+use protocol::spelling::{Tolerance, suggestion};
 use rhai::{AST, ASTNode, Expr, Map, Position, Stmt};
 use std::collections::{BTreeMap, BTreeSet};
 

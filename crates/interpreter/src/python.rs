@@ -1,6 +1,6 @@
 //! Recognizes Python in code that Rhai rejects.
 
-use crate::protocol::script::PythonHabit;
+use protocol::script::PythonHabit;
 
 /// Returns the habit behind a syntax error. `before` and `after` are the parts of its line.
 pub fn in_syntax_error(before: &str, after: &str) -> Option<PythonHabit> {

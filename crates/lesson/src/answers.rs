@@ -2,21 +2,16 @@
 //!
 //! `docs/reference/lessons.md` describes the files.
 
-use super::bilingual::{Fence, Kind, Piece, Source, source};
+use super::bilingual::{Fence, Kind, Piece, Source, translated};
 use super::script::expect::Evidence;
 use super::script::line;
 use super::source::Span;
 use super::{Catalogue, Lesson, LessonRun, Order, run};
-use crate::sim::{Event, History, Step};
-use crate::text::{Notation, current_language, in_language, languages};
-use std::sync::LazyLock;
+use sim::{Event, History, Step};
+use std::sync::{LazyLock, OnceLock};
+use text::{Notation, current_language, languages};
 
-const SOURCES: [Source; 4] = [
-    source!("answers", "basics"),
-    source!("answers", "safety"),
-    source!("answers", "failures"),
-    source!("answers", "beyond"),
-];
+const FILES: [&str; 4] = ["basics", "safety", "failures", "beyond"];
 
 #[derive(Debug, Default, PartialEq)]
 pub struct Answer {
@@ -57,14 +52,19 @@ pub struct AnswerRun {
 }
 
 /// The answers in each language.
-static ANSWERS: LazyLock<Vec<(&str, Vec<Answer>)>> = LazyLock::new(|| {
-    let read = |source: &Source| {
-        let answers = source.pieces().and_then(|pieces| parse(&pieces));
-        answers.unwrap_or_else(|error| panic!("static/answers/{}: {error}", source.name))
-    };
-    let all = || SOURCES.iter().flat_map(read).collect();
-    languages().map(|language| (language.tag, in_language(language.tag, all))).collect()
-});
+static ANSWERS: LazyLock<Vec<OnceLock<Vec<Answer>>>> =
+    LazyLock::new(|| languages().map(|_| OnceLock::new()).collect());
+
+/// Reads the answers in the current language. Returns `None` until the page has downloaded them.
+fn read() -> Option<Vec<Answer>> {
+    let mut all = Vec::new();
+    for name in FILES {
+        let (english, translation) = Source::new("answers", name).texts()?;
+        let answers = translated(english, translation).and_then(|pieces| parse(&pieces));
+        all.extend(answers.unwrap_or_else(|error| panic!("static/answers/{name}: {error}")));
+    }
+    Some(all)
+}
 
 fn parse(pieces: &[Piece]) -> Result<Vec<Answer>, String> {
     let mut answers: Vec<Answer> = Vec::new();
@@ -94,7 +94,8 @@ fn parse(pieces: &[Piece]) -> Result<Vec<Answer>, String> {
 impl Answer {
     /// Returns all answers, in the current language.
     pub fn all() -> &'static [Answer] {
-        ANSWERS.iter().find(|(tag, _)| *tag == current_language()).map_or(&[], |(_, answers)| answers)
+        let cache = &ANSWERS[languages().position(|it| it.tag == current_language()).unwrap_or_default()];
+        cache.get().or_else(|| read().map(|answers| cache.get_or_init(|| answers))).map_or(&[], Vec::as_slice)
     }
 
     pub fn find(slug: &str) -> Option<&'static Answer> {
@@ -171,7 +172,7 @@ impl Catalogue {
             .filter(move |answer| self.offers(answer.lesson) || self.is_in_course(answer.lesson))
     }
 
-    pub(crate) fn related_answers(self, answer: &Answer) -> impl Iterator<Item = &'static Answer> {
+    pub fn related_answers(self, answer: &Answer) -> impl Iterator<Item = &'static Answer> {
         answer.related.iter().filter_map(move |slug| self.answers().find(|other| other.slug == *slug))
     }
 }

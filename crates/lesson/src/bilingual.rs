@@ -1,43 +1,30 @@
 //! Divides the file of a construction or of some answers into its lines and fenced blocks, and translates the lines.
 
-use crate::text::current_language;
+use text::content::{self, File};
+use text::{ENGLISH, current_language};
 
-/// An English file in `static/`, and its translations with their language tags.
+/// An English file in `static/`, and its translation into the current language if there is one.
 pub(super) struct Source {
-    pub name: &'static str,
-    pub english: &'static str,
-    pub translations: &'static [(&'static str, &'static str)],
+    english: &'static File,
+    translation: Option<&'static File>,
 }
-
-macro_rules! source {
-    ($folder:literal, $name:literal) => {
-        Source {
-            name: $name,
-            english: include_str!(concat!(
-                env!("CARGO_MANIFEST_DIR"),
-                "/static/",
-                $folder,
-                "/",
-                $name,
-                ".en.md"
-            )),
-            translations: &[(
-                "de",
-                include_str!(concat!(env!("CARGO_MANIFEST_DIR"), "/static/", $folder, "/", $name, ".de.md")),
-            )],
-        }
-    };
-}
-pub(super) use source;
 
 impl Source {
-    /// The translation into the current language, if there is one.
-    pub fn translation(&self) -> Option<&'static str> {
-        self.translations.iter().find(|(tag, _)| *tag == current_language()).map(|(_, text)| *text)
+    pub fn new(folder: &str, name: &str) -> Self {
+        let file = |tag| content::file(&format!("{folder}/{name}.{tag}.md"));
+        let translation = file(current_language()).filter(|_| current_language() != ENGLISH);
+        Source { english: file(ENGLISH).expect("the English file exists"), translation }
     }
 
-    pub fn pieces(&self) -> Result<Vec<Piece>, String> {
-        translated(self.english, self.translation())
+    /// The English text and its translation. Returns `None` until the page has downloaded both.
+    pub fn texts(&self) -> Option<(&'static str, Option<&'static str>)> {
+        let is_complete = content::require([self.english].into_iter().chain(self.translation));
+        is_complete.then_some((self.english.peek()?, self.translation.and_then(File::peek)))
+    }
+
+    /// Like [`Source::texts`], but the English text stands in for its translation. Every build must contain it.
+    pub fn texts_so_far(&self) -> (&'static str, Option<&'static str>) {
+        self.texts().unwrap_or_else(|| (self.english.peek().expect("the file is in the module"), None))
     }
 }
 

@@ -3,10 +3,10 @@
 use super::prose::{Block, Inline};
 use super::source::Place;
 use super::{Deck, Expectation, Figure, Line, Trial};
-use crate::protocol::Setup;
-use crate::protocol::synod;
-use crate::text::Terms;
+use protocol::Setup;
+use protocol::synod;
 use std::rc::Rc;
+use text::Terms;
 
 /// A parsed lesson.
 #[derive(Clone, Debug, PartialEq, Eq)]
@@ -36,7 +36,7 @@ pub struct Lesson {
 /// The view that a lesson opens beside the stage.
 #[derive(Clone, Copy, Debug, PartialEq, Eq, strum::Display, strum::EnumString)]
 #[strum(serialize_all = "kebab-case")]
-pub(crate) enum Beside {
+pub enum Beside {
     Costs,
     Diagram,
     Grid,
@@ -57,7 +57,7 @@ impl Lesson {
     }
 
     /// Whether the lesson is only text to read: it has no script and no question.
-    pub(crate) fn is_note(&self) -> bool {
+    pub fn is_note(&self) -> bool {
         self.parts
             .iter()
             .flat_map(|part| &part.items)
@@ -65,19 +65,19 @@ impl Lesson {
     }
 
     /// The `setup` of a lesson whose front matter describes no cluster.
-    pub(crate) fn placeholder_setup() -> Setup {
+    pub fn placeholder_setup() -> Setup {
         Setup::Synod(synod::Config::apart(1, 3, 0))
     }
 
     /// Whether there is a cluster to show. Otherwise the lesson has only text, pictures and questions.
-    pub(crate) fn has_cluster(&self) -> bool {
+    pub fn has_cluster(&self) -> bool {
         let is_played = |item: &Item| matches!(item, Item::Run(_)) || item.task().is_some();
         self.parts.iter().flat_map(|part| &part.items).any(is_played)
             || *self.setup != Self::placeholder_setup()
     }
 
     /// The view that the field `beside` names. `None` leaves the choice to the page.
-    pub(crate) fn beside(&self) -> Option<Beside> {
+    pub fn beside(&self) -> Option<Beside> {
         self.beside.as_ref()?.parse().ok()
     }
 }
@@ -112,7 +112,7 @@ pub enum Item {
 
 impl Item {
     /// Whether the item is a figure or a paragraph that takes the stage's place. A node's view is on the stage.
-    pub(crate) fn is_picture(&self) -> bool {
+    pub fn is_picture(&self) -> bool {
         match self {
             Item::Prose(block) => block.is_picture(),
             Item::Figure(figure) => !matches!(figure, Figure::View(_)),
@@ -121,19 +121,19 @@ impl Item {
     }
 
     /// The lines of the item's script. Only a `run` block has any.
-    pub(crate) fn lines(&self) -> &[Line] {
+    pub fn lines(&self) -> &[Line] {
         if let Item::Run(lines) = self { lines } else { &[] }
     }
 
     /// The number of stops that the item adds to its lesson.
-    pub(crate) fn stop_count(&self) -> usize {
+    pub fn stop_count(&self) -> usize {
         self.lines().iter().map(Line::stop_count).sum()
     }
 }
 
 impl Part {
     /// Whether the stop at this distance from the part's first is in a `together` group that goes on after it.
-    pub(crate) fn group_continues(&self, stop: usize) -> bool {
+    pub fn group_continues(&self, stop: usize) -> bool {
         let groups =
             self.items.iter().flat_map(|item| item.lines().chunk_by(|_, next| !next.order.starts_group()));
         let mut end = 0;

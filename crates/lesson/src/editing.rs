@@ -14,7 +14,7 @@ pub(super) fn blocks(source: &str) -> (usize, Vec<Extent>) {
 }
 
 /// Returns the line of each stop: that of its part's heading, or of its command.
-pub(crate) fn stop_lines(source: &str, lesson: &Lesson) -> Vec<usize> {
+pub fn stop_lines(source: &str, lesson: &Lesson) -> Vec<usize> {
     let (head_lines, blocks) = blocks(&front::normalize(source));
     let mut headings: Vec<usize> = blocks
         .iter()
@@ -39,7 +39,7 @@ pub(crate) fn stop_lines(source: &str, lesson: &Lesson) -> Vec<usize> {
 
 /// Inserts a block so that it appears at the stop of `line`, splitting a script if necessary. Returns the new source and the
 /// block's first line.
-pub(crate) fn insert_block(source: &str, line: usize, block: &str) -> (String, usize) {
+pub fn insert_block(source: &str, line: usize, block: &str) -> (String, usize) {
     let source = front::normalize(source);
     let lines: Vec<&str> = source.lines().collect();
     let (head_lines, blocks) = blocks(&source);
@@ -75,7 +75,7 @@ pub(crate) fn insert_block(source: &str, line: usize, block: &str) -> (String, u
 }
 
 /// Splits a command that lists nodes, such as `deliver promise x, y, z -> A`, into two lines after `count` of them.
-pub(crate) fn split_line(source: &str, line: usize, count: usize) -> Option<String> {
+pub fn split_line(source: &str, line: usize, count: usize) -> Option<String> {
     let source = front::normalize(source);
     let mut lines: Vec<&str> = source.split('\n').collect();
     let text = *lines.get(line.checked_sub(1)?)?;

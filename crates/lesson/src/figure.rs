@@ -2,7 +2,7 @@
 
 use super::LessonError;
 use super::source::Span;
-use crate::protocol::{NodeId, Setup};
+use protocol::{NodeId, Setup};
 
 /// An illustration in a lesson.
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
@@ -53,7 +53,7 @@ mod tests {
 
     #[test]
     fn only_odd_sizes_are_read() {
-        let setup = crate::protocol::Setup::usual("synod").expect("a protocol");
+        let setup = protocol::Setup::usual("synod").expect("a protocol");
         let read = |words: String| parse(&setup, Span::within(&words, 0..words.len())).ok();
         let read: Vec<_> = (0..12).filter_map(|nodes| read(format!("majorities {nodes}"))).collect();
         assert_eq!(read, [3, 5, 7, 9].map(Figure::Majorities));

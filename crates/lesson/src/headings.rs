@@ -5,7 +5,7 @@ use std::collections::BTreeMap;
 
 /// Names headings in order, as GitHub does: `Phase 1` is `phase-1`, and then `phase-1-1`.
 #[derive(Default)]
-pub(crate) struct Anchors(BTreeMap<String, usize>);
+pub struct Anchors(BTreeMap<String, usize>);
 
 impl Anchors {
     pub fn name(&mut self, heading: &str) -> String {

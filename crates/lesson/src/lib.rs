@@ -1,4 +1,5 @@
-//! Lessons: Markdown files that read like lecture notes and run like tests.
+//! Lessons: Markdown files that read like lecture notes and run like tests. [`share`] has the other stored formats: links,
+//! run files and traces. This crate turns text into runs and back, and draws nothing.
 //!
 //! A lesson is prose with four kinds of fenced block: `run` drives the cluster and states expectations, `ask` poses a
 //! question, `task` sets a goal, and `figure` draws an illustration. A scenario is a one-part lesson that opens at its end in the sandbox.
@@ -13,10 +14,10 @@ mod bilingual;
 mod catalogue;
 pub mod construction;
 mod document;
-pub(crate) mod editing;
+pub mod editing;
 mod figure;
 mod headings;
-pub(crate) mod lecture;
+pub mod lecture;
 mod source_info;
 pub(crate) mod math;
 mod parsing;
@@ -27,38 +28,33 @@ pub mod public;
 mod references;
 pub mod report;
 mod script;
+pub mod share;
 mod source;
-pub(crate) mod task;
+pub mod task;
 
-pub use answers::{Answer, AnswerRun};
+pub use answers::Answer;
 pub use catalogue::decks::{Deck, Scene, SceneKind, decks, scenes};
 pub use catalogue::index::Entry;
-pub use catalogue::library::{BUILT_IN, BUILT_IN_STARTS, TRANSLATIONS, library, start_library};
+pub use catalogue::library::{lesson_sources, library, scenario_sources, start_library, translated_sources};
+pub use catalogue::path::{CoursePart, PATH, PathListing, RAFT_PATH};
 pub use catalogue::site::Catalogue;
 pub use catalogue::syllabus::{CourseFile, Destination, Syllabus};
-pub(crate) use document::Beside;
-pub use document::{Choice, Consequence, Item, Lesson, Part, Question};
+pub use document::{Beside, Choice, Consequence, Item, Lesson, Part, Question};
 pub use figure::Figure;
-pub(crate) use headings::Anchors;
-pub use headings::headings;
-pub use lecture::pictures;
-pub use lecture::{Passage, is_lecture};
+pub use headings::{Anchors, headings};
+pub use lecture::{Passage, is_lecture, pictures};
 pub use math::typeset;
-pub use parsing::file::{LENGTH_MAX, is_lesson, parse, warnings};
-pub(crate) use parsing::file::{could_be_repaired, parse_current};
-pub(crate) use parsing::markdown::title_content;
+pub use parsing::file::{LENGTH_MAX, could_be_repaired, is_lesson, parse, parse_current, warnings};
+pub use parsing::markdown::title_content;
 pub use parsing::structure::code_ranges;
-pub(crate) use playing::run::run_stored;
-pub use playing::run::{LessonRun, Stop, examine, run};
+pub use playing::run::{LessonRun, Stop, examine, run, run_stored};
 pub use playing::trial::{Trial, Tried};
 pub use playing::verdict::Verdict;
 pub use practice::{BlindBallot, Exercise, Judgement, PracticeAnswer, PracticeRole, exercise};
 pub use prose::{Alignment, Block, Cell, Inline, MathStyle, Rank, TextStyle};
 pub use references::{Reference, ReferenceSyntax, references};
 pub use script::command::{Command, Verb};
-pub use script::expect::Claim;
-pub use script::expect::{Condition, Expectation, FieldCondition};
-pub use script::given::AcceptorStates;
+pub use script::expect::{Claim, Expectation};
 pub use script::line::{Line, Order};
 pub use script::pattern::{Number, Pattern};
 pub use script::predicate::{Comparison, Predicate};
@@ -66,3 +62,5 @@ pub use script::record::record;
 pub use source::{LessonError, Place};
 pub use source_info::SourceInfo;
 pub use task::{DeadEnd, Task};
+
+pub(crate) use script::expect::Condition;

@@ -3,8 +3,8 @@
 use super::library;
 use super::parse;
 use super::{Item, Lesson, LessonError, Order, Part, SceneKind, examine, scenes};
-use crate::protocol::saturating_u32;
-use crate::text::{Arg, say};
+use protocol::saturating_u32;
+use text::{Arg, say};
 
 /// A report for the command line.
 #[derive(Clone, Debug, PartialEq, Eq)]

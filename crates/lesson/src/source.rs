@@ -1,8 +1,8 @@
 //! Source text with positions, so that every error has a line and a column.
 
-use crate::text::{Arg, say};
 use std::fmt;
 use std::ops::Range;
+use text::{Arg, say};
 
 /// An error in a lesson, with its position.
 #[derive(Clone, Debug, PartialEq, Eq)]

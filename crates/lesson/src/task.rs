@@ -5,8 +5,8 @@
 
 use super::script::expect::Evidence;
 use super::{Expectation, Inline, Item, Place};
-use crate::sim::{Event, MoveKind, Restrictions, Step, World};
-use crate::text::{Notation, Terms};
+use sim::{Event, MoveKind, Restrictions, Step, World};
+use text::{Notation, Terms};
 
 /// A goal for the reader to reach by hand.
 #[derive(Clone, Debug, Default, PartialEq, Eq)]
@@ -38,7 +38,7 @@ pub struct DeadEnd {
 
 /// The way in which an attempt at a task ended.
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
-pub(crate) enum Ending {
+pub enum Ending {
     Solved,
     /// The index of a [`DeadEnd`].
     DeadEnd(usize),
@@ -50,7 +50,7 @@ pub(crate) enum Ending {
 impl Task {
     /// Returns the author's restrictions and two more. A task leaves disks and requested values alone, unless its solution
     /// changes them.
-    pub(crate) fn all_restrictions(&self, solution: &[Event]) -> Restrictions {
+    pub fn all_restrictions(&self, solution: &[Event]) -> Restrictions {
         let unused = [MoveKind::Wipe, MoveKind::Wants]
             .into_iter()
             .filter(|kind| !solution.iter().any(|event| kind.covers(event)));
@@ -58,13 +58,13 @@ impl Task {
     }
 
     /// Whether it can be proved that no allowed moves reach the goal from a state. This is advice, and decides no mark.
-    pub(crate) fn is_hopeless(&self, restrictions: &Restrictions, terms: Terms, world: &World) -> bool {
+    pub fn is_hopeless(&self, restrictions: &Restrictions, terms: Terms, world: &World) -> bool {
         let start = Evidence { world, steps: &[], notation: Notation { setup: world.setup(), terms } };
         super::script::expect::claim::refutation::is_impossible_under(restrictions, &start, &self.goal)
     }
 
     /// Returns the ending that a step brings about, if any. `world` is the state after it.
-    pub(crate) fn ending(&self, terms: Terms, step: &Step, world: &World) -> Option<Ending> {
+    pub fn ending(&self, terms: Terms, step: &Step, world: &World) -> Option<Ending> {
         let notation = Notation { setup: world.setup(), terms };
         let evidence = Evidence { world, steps: std::slice::from_ref(step), notation };
         let hold = |facts: &[Expectation]| facts.iter().all(|fact| fact.holds(&evidence));
@@ -93,7 +93,7 @@ impl Item {
 }
 
 /// Returns the index of the script that solves the task at this index, and its number of stops.
-pub(crate) fn solution(items: &[Item], task: usize) -> Option<(usize, usize)> {
+pub fn solution(items: &[Item], task: usize) -> Option<(usize, usize)> {
     let following = items.iter().enumerate().skip(task + 1).take_while(|(_, item)| !item.is_graded());
     following.map(|(index, item)| (index, item.stop_count())).find(|(_, stops)| *stops > 0)
 }

@@ -65,7 +65,7 @@ impl Bug {
     }
 
     /// The named arguments for the bug's description.
-    pub(crate) fn facts(self) -> Vec<(&'static str, Fact)> {
+    pub fn facts(self) -> Vec<(&'static str, Fact)> {
         match self {
             Bug::CountsPromiseTwice(from) | Bug::CountsVoteTwice(from) => vec![("from", Fact::Node(from))],
             Bug::CountsOtherPromise(ballot) | Bug::CountsOtherVote(ballot) => {

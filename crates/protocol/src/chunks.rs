@@ -1,6 +1,6 @@
 //! Persistent lists. A clone takes constant time, and a modification copies only a path of the underlying tree.
 
-use crate::protocol::saturating_u32;
+use crate::saturating_u32;
 
 /// A persistent list whose clones share structure, stored as a tree with about `N` children per node.
 #[derive(Clone, Debug, PartialEq, Eq, PartialOrd, Ord, Hash)]

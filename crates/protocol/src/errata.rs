@@ -6,10 +6,9 @@ use super::{Numbering, SettingError, Setup, synod};
 use strum::VariantArray;
 
 /// An incorrect rule from a released version.
-#[derive(Clone, Copy, Debug, PartialEq, Eq, VariantArray, strum::IntoStaticStr)]
-#[cfg_attr(test, derive(strum::VariantNames))]
+#[derive(Clone, Copy, Debug, PartialEq, Eq, VariantArray, strum::IntoStaticStr, strum::VariantNames)]
 #[strum(serialize_all = "kebab-case")]
-pub(crate) enum Erratum {
+pub enum Erratum {
     /// The ladder: an accept or a resend replaces the command of an executed slot.
     OverwrittenSlots,
     /// Three-phase commit: the backup coordinator decides on reports that may be stale.
@@ -34,7 +33,7 @@ pub(crate) enum Erratum {
 
 /// The corrections under which a run is known to be recorded.
 #[derive(Clone, Copy, Debug, PartialEq, Eq, PartialOrd, Ord, VariantArray)]
-pub(crate) enum Corrections {
+pub enum Corrections {
     Unmarked,
     /// All but [`Erratum::ReusedSlots`] and [`Erratum::LapsingLeases`].
     First,
@@ -77,7 +76,7 @@ impl Erratum {
 
 impl Setup {
     /// Returns a node's state after the loss of its disk. If the run began with a leader, that election is forgotten too.
-    pub(crate) fn blank_node(&self, node: super::NodeId) -> super::Node {
+    pub fn blank_node(&self, node: super::NodeId) -> super::Node {
         let mut blank = self.clone();
         if self.cluster().begins_after_election() && !self.errata().contains(&Erratum::RememberedStart) {
             blank.cluster_mut().set("begins", "nobody").expect("the protocol has this setting");
@@ -86,7 +85,7 @@ impl Setup {
     }
 
     /// Returns the errata enabled in this cluster.
-    pub(crate) fn errata(&self) -> Vec<Erratum> {
+    pub fn errata(&self) -> Vec<Erratum> {
         let rules = self.cluster().rules();
         let is_on =
             |erratum: &Erratum| rules.iter().any(|(key, value)| (*key, value.as_str()) == erratum.setting());
@@ -94,14 +93,14 @@ impl Setup {
     }
 
     /// Returns the setting keys of this protocol's errata, whether or not they affect this cluster.
-    pub(crate) fn errata_keys(&self) -> impl Iterator<Item = &'static str> {
+    pub fn errata_keys(&self) -> impl Iterator<Item = &'static str> {
         let settings = Erratum::VARIANTS.iter().map(|erratum| erratum.setting());
         settings.filter(|(key, value)| self.clone().cluster_mut().set(key, value).is_ok()).map(|(key, _)| key)
     }
 
     /// Returns the cluster under each combination of earlier rules that data with this mark may depend on. The last one
     /// has them all. The proposers must still be in the order in which they were listed.
-    pub(crate) fn earlier_rules(&self, mark: Corrections) -> Vec<Setup> {
+    pub fn earlier_rules(&self, mark: Corrections) -> Vec<Setup> {
         let mut setups = vec![self.clone()];
         setups.extend(self.before_first_corrections().filter(|_| mark < Corrections::First));
         if let Setup::Ladder(config) = self
@@ -118,7 +117,7 @@ impl Setup {
         setups.split_off(1)
     }
 
-    pub(crate) fn with_erratum(&self, erratum: Erratum) -> Option<Setup> {
+    pub fn with_erratum(&self, erratum: Erratum) -> Option<Setup> {
         let mut earlier = self.clone();
         let (key, value) = erratum.setting();
         earlier.cluster_mut().set(key, value).ok()?;
@@ -126,7 +125,7 @@ impl Setup {
     }
 
     /// Whether the cluster has leases under [`Erratum::LapsingLeases`].
-    pub(crate) fn has_lapsing_leases(&self) -> bool {
+    pub fn has_lapsing_leases(&self) -> bool {
         matches!(self, Setup::Ladder(config) if self.cluster().has_leases() && !config.renews_leases())
     }
 
@@ -159,7 +158,7 @@ impl Setup {
     /// Returns the cluster with its proposers in the order that their names imply. Node ids break ties between ballots,
     /// so this makes ballot 3.5 outrank 3.1.
     #[must_use]
-    pub(crate) fn ranked(mut self) -> Setup {
+    pub fn ranked(mut self) -> Setup {
         match &mut self {
             Setup::Synod(config) => config.rank_proposers(),
             Setup::Election(config) => config.paxos.rank_proposers(),

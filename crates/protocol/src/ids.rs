@@ -19,8 +19,9 @@ impl NodeId {
 }
 
 /// A node's role. A protocol may give one node several of these duties; the role names the main one.
-#[derive(Clone, Copy, Debug, PartialEq, Eq, PartialOrd, Ord, Hash, strum::IntoStaticStr)]
-#[cfg_attr(test, derive(strum::VariantNames))]
+#[derive(
+    Clone, Copy, Debug, PartialEq, Eq, PartialOrd, Ord, Hash, strum::IntoStaticStr, strum::VariantNames,
+)]
 #[strum(serialize_all = "kebab-case")]
 pub enum Role {
     /// Sends prepare and accept (Paxos Made Simple §2.2).
@@ -123,17 +124,17 @@ impl NodeSet {
 
     /// The nodes that are in either set.
     #[must_use]
-    pub(crate) fn union(self, other: NodeSet) -> NodeSet {
+    pub fn union(self, other: NodeSet) -> NodeSet {
         NodeSet(self.0 | other.0)
     }
 
     /// Whether every node of this set is also in the other.
-    pub(crate) fn is_subset(self, other: NodeSet) -> bool {
+    pub fn is_subset(self, other: NodeSet) -> bool {
         self.intersection(other) == self
     }
 
     /// All subsets of the set, in ascending order of their bits.
-    pub(crate) fn subsets(self) -> impl Iterator<Item = NodeSet> {
+    pub fn subsets(self) -> impl Iterator<Item = NodeSet> {
         // Read as a number, a subset is at most as large as its superset.
         (0..=self.0).map(NodeSet).filter(move |set| set.is_subset(self))
     }
@@ -228,16 +229,16 @@ impl Value {
     }
 
     /// Creates a command that a node issues, with its sequence number if it has one.
-    pub(crate) fn issued_by(client: NodeId, number: Option<u32>, text: &str) -> Self {
+    pub fn issued_by(client: NodeId, number: Option<u32>, text: &str) -> Self {
         Value(Rc::new(Contents { text: text.into(), request: number.map(|number| (client, number)) }))
     }
 
     /// The client and sequence number of a numbered command.
-    pub(crate) fn request_id(&self) -> Option<RequestId> {
+    pub fn request_id(&self) -> Option<RequestId> {
         self.0.request
     }
 
-    pub(crate) fn sequence_number(&self) -> Option<u32> {
+    pub fn sequence_number(&self) -> Option<u32> {
         self.request_id().map(|(_, number)| number)
     }
 

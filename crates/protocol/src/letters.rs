@@ -38,7 +38,7 @@ pub fn is_letter(ch: char) -> bool {
 }
 
 /// Whether text is a valid node name in a lesson or a setting. The length limit makes the name fit on a card.
-pub(crate) fn is_name(text: &str) -> bool {
+pub fn is_name(text: &str) -> bool {
     const LENGTH_MAX: usize = 12;
     text.starts_with(is_letter)
         && !text.ends_with('-')

@@ -4,7 +4,10 @@
 //! need no generics. A protocol implements [`Cluster`], [`Actor`] and [`ProtocolMessage`], and declares its rules with
 //! `rules!`. Its handlers write messages, timers, applied rules and observations to [`Out`].
 //!
-//! This module imports no other layer, reads no clock and uses no randomness.
+//! This crate knows no network, reads no clock and uses no randomness. It depends on none of our other crates.
+//!
+//! To read Paxos, start at `synod/acceptor.rs` and `synod/proposer.rs`. `cargo test`, in this crate's folder, runs
+//! `tests/paxos.rs` against them.
 
 #[macro_use]
 mod rules;
@@ -21,12 +24,12 @@ mod chunks;
 mod cluster;
 pub mod commit;
 pub mod election;
-pub(crate) mod errata;
+pub mod errata;
 mod fields;
 mod ids;
 pub mod ladder;
 mod letters;
-pub(crate) mod log_entry;
+pub mod log_entry;
 mod message;
 mod node;
 pub mod pmmc;
@@ -50,18 +53,14 @@ pub use chunks::{Chunks, Slots};
 pub use cluster::{Cluster, ConfigError, ConfigWarning, Link, Quorums};
 pub use fields::{Count, Field, FieldKey, FieldValue, LearnEntry, SlotEntry};
 pub use ids::{Ballot, NodeId, NodeSet, Numbering, Proposal, Role, Value};
-pub(crate) use letters::is_name;
-pub use letters::{is_letter, is_letter_or_digit, is_plain};
+pub use letters::{is_letter, is_letter_or_digit, is_name, is_plain};
 pub use message::{Content, Detail, ProtocolMessage};
-pub(crate) use node::Trace;
-pub use node::{Effects, Input};
+pub use node::{Effects, Input, Trace};
 pub use registry::{Message, Node, Rule, Setup};
 pub use rules::Cited;
-pub(crate) use saturating::saturating_u32;
+pub use saturating::saturating_u32;
 pub use sequence::Sequence;
 pub use settings::{Member, SettingError};
 pub use sorted::{Map, Set};
 pub use state::{NodeState, Outcome};
-pub use vocabulary::{Act, Fact, MessageKind, Phase, Timer};
-
-pub(crate) use vocabulary::Grant;
+pub use vocabulary::{Act, Fact, Grant, MessageKind, Phase, Timer};

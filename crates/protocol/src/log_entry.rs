@@ -4,7 +4,7 @@ use super::{Actor, Ballot, Context, Node, NodeId, Proposal, Sequence, Setup, Val
 
 /// A command's progress at one node.
 #[derive(Clone, Copy, Debug, PartialEq, Eq, PartialOrd, Ord)]
-pub(crate) enum Status {
+pub enum Status {
     Proposed,
     Accepted,
     Learned,
@@ -14,9 +14,9 @@ pub(crate) enum Status {
 /// A node's command in one slot.
 #[derive(Clone, Debug, PartialEq, Eq)]
 pub struct Entry {
-    pub(crate) status: Status,
-    pub(crate) command: Value,
-    pub(crate) ballot: Option<Ballot>,
+    pub status: Status,
+    pub command: Value,
+    pub ballot: Option<Ballot>,
 }
 
 impl Entry {
@@ -45,41 +45,41 @@ impl Entry {
 
 impl Setup {
     /// The number of the log's first slot, if the protocol has a log.
-    pub(crate) fn first_slot(&self) -> Option<u32> {
+    pub fn first_slot(&self) -> Option<u32> {
         self.cluster().first_slot()
     }
 
     /// Whether nodes ignore slots, so that a node's log is simply its execution order.
-    pub(crate) fn executes_on_arrival(&self) -> bool {
+    pub fn executes_on_arrival(&self) -> bool {
         self.cluster().executes_on_arrival()
     }
 }
 
 impl Node {
     /// The highest slot that the node uses; 0 if it uses none.
-    pub(crate) fn last_slot(&self) -> u32 {
+    pub fn last_slot(&self) -> u32 {
         with_node!(self, |node| node.last_slot())
     }
 
     /// The slot of the node's last executed command.
-    pub(crate) fn last_executed_slot(&self) -> u32 {
+    pub fn last_executed_slot(&self) -> u32 {
         with_node!(self, |node| node.last_executed_slot())
     }
 
     /// Whether the node has finished with a slot and may have discarded it.
-    pub(crate) fn has_passed(&self, slot: u32) -> bool {
+    pub fn has_passed(&self, slot: u32) -> bool {
         with_node!(self, |node| node.has_passed(slot))
     }
 
     /// Whether the node knows the decision for a slot.
-    pub(crate) fn knows_decision(&self, setup: &Setup, me: NodeId, slot: u32) -> bool {
+    pub fn knows_decision(&self, setup: &Setup, me: NodeId, slot: u32) -> bool {
         if let Node::Pmmc(pmmc::Node::Leader(leader)) = self {
             return leader.proposals.get(slot).is_some_and(|proposal| proposal.is_decided);
         }
         self.log_entry(setup, me, slot).is_some_and(|entry| entry.status >= Status::Learned)
     }
 
-    pub(crate) fn log_entry(&self, setup: &Setup, me: NodeId, slot: u32) -> Option<Entry> {
+    pub fn log_entry(&self, setup: &Setup, me: NodeId, slot: u32) -> Option<Entry> {
         with_context!(self, setup, me, |node, context| node.log_entry(context, slot))
     }
 }

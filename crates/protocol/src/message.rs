@@ -35,8 +35,8 @@ pub trait ProtocolMessage {
 /// A part of a message. The text catalogue words it under `detail-<key>`.
 #[derive(Clone, Debug, PartialEq, Eq)]
 pub struct Detail {
-    pub(crate) key: &'static str,
-    pub(crate) facts: Vec<(&'static str, Fact)>,
+    pub key: &'static str,
+    pub facts: Vec<(&'static str, Fact)>,
 }
 
 /// The payload of a message.
@@ -83,7 +83,7 @@ impl Message {
     }
 
     /// Raft's heartbeat is an `AppendEntries` without entries.
-    pub(crate) fn is_heartbeat(&self) -> bool {
+    pub fn is_heartbeat(&self) -> bool {
         matches!(
             (self.kind(), self.content()),
             (MessageKind::Heartbeat, _) | (MessageKind::Accept, Content::Number(_))
@@ -119,7 +119,7 @@ impl Message {
     }
 
     /// Every proposal that the message names, each with its slot if the protocol has a log.
-    pub(crate) fn proposals(&self) -> Vec<(Option<u32>, Proposal)> {
+    pub fn proposals(&self) -> Vec<(Option<u32>, Proposal)> {
         let proposal = |ballot, value: &Value| Proposal { ballot, value: value.clone() };
         match self.content() {
             Content::Reports(_, votes) => {
@@ -143,29 +143,29 @@ impl Message {
     }
 
     /// The log slot that the message concerns, even if the deck's notation omits it.
-    pub(crate) fn slot(&self) -> Option<u32> {
+    pub fn slot(&self) -> Option<u32> {
         self.index().or_else(|| self.inner().implied_slot())
     }
 
-    pub(crate) fn commit_index(&self) -> Option<u32> {
+    pub fn commit_index(&self) -> Option<u32> {
         self.inner().commit_index()
     }
 
-    pub(crate) fn read_round(&self) -> Option<u32> {
+    pub fn read_round(&self) -> Option<u32> {
         self.inner().read_round()
     }
 
     /// The slots for which a promise reports a vote.
-    pub(crate) fn reported_slots(&self) -> impl Iterator<Item = u32> {
+    pub fn reported_slots(&self) -> impl Iterator<Item = u32> {
         let reports = if let Content::Reports(_, reports) = self.content() { reports } else { Vec::new() };
         reports.into_iter().map(|(slot, ..)| slot)
     }
 
-    pub(crate) fn details(&self) -> Vec<Detail> {
+    pub fn details(&self) -> Vec<Detail> {
         self.inner().details()
     }
 
-    pub(crate) fn wanted_slots(&self) -> &[u32] {
+    pub fn wanted_slots(&self) -> &[u32] {
         self.inner().wanted_slots()
     }
 

@@ -36,7 +36,7 @@ pub struct Effects {
 }
 
 /// Where a handler's rules go.
-pub(crate) struct Trace<'a> {
+pub struct Trace<'a> {
     pub rules: &'a mut Vec<(NodeId, Rule)>,
     /// `None` in a search, which needs no report.
     pub bugs: Option<&'a mut Vec<Bug>>,
@@ -80,7 +80,7 @@ impl Node {
     }
 
     /// Whether a request for this value would add a second command with the same text.
-    pub(crate) fn would_repeat(&self, setup: &Setup, value: &Value) -> bool {
+    pub fn would_repeat(&self, setup: &Setup, value: &Value) -> bool {
         match (self, setup) {
             (Node::Pmmc(super::pmmc::Node::Replica(replica)), Setup::Pmmc(config)) => {
                 replica.has_been_given(config, value)
@@ -90,33 +90,27 @@ impl Node {
     }
 
     /// The request that a client is waiting for, if that keeps it from taking another.
-    pub(crate) fn blocking_request(&self) -> Option<&Value> {
+    pub fn blocking_request(&self) -> Option<&Value> {
         with_node!(self, |node| node.blocking_request())
     }
 
     /// The request that a client has sent, if it has no answer yet.
-    pub(crate) fn unanswered_request(&self) -> Option<&Value> {
+    pub fn unanswered_request(&self) -> Option<&Value> {
         with_node!(self, |node| Actor::unanswered_request(node))
     }
 
     /// The value that a learner knows to be chosen.
-    pub(crate) fn learned(&self) -> Option<&Value> {
+    pub fn learned(&self) -> Option<&Value> {
         with_node!(self, |node| Actor::learned(node))
     }
 
     /// The nodes that vote on a slot, as far as this node's log tells; `None` if it does not track the members.
-    pub(crate) fn voters_in(&self, setup: &Setup, me: NodeId, slot: u32) -> Option<NodeSet> {
+    pub fn voters_in(&self, setup: &Setup, me: NodeId, slot: u32) -> Option<NodeSet> {
         with_context!(self, setup, me, |node, context| node.voters_in(context, slot))
     }
 
     /// Whether this node's heartbeat would tell another node about its ballot or log; `None` if it carries neither.
-    pub(crate) fn heartbeat_informs(
-        &self,
-        setup: &Setup,
-        me: NodeId,
-        id: NodeId,
-        other: &Node,
-    ) -> Option<bool> {
+    pub fn heartbeat_informs(&self, setup: &Setup, me: NodeId, id: NodeId, other: &Node) -> Option<bool> {
         with_context!(self, setup, me, |node, context| node.heartbeat_informs(context, id, other))
     }
 
@@ -197,7 +191,7 @@ impl Node {
     }
 
     /// Like [`Node::handle`], but can also collect the deliberate bugs that take effect.
-    pub(crate) fn handle_reporting(
+    pub fn handle_reporting(
         &mut self,
         setup: &Setup,
         me: NodeId,

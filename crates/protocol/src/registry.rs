@@ -30,11 +30,11 @@ protocols! {
 
 impl Setup {
     /// The protocols that the sandbox's menu lists first.
-    pub(crate) const MAIN_KEYS: [&'static str; 5] =
+    pub const MAIN_KEYS: [&'static str; 5] =
         ["synod", ladder::textbook::KEY, raft::KEY, "pmmc", "two-phase-commit"];
 
     /// The two protocols that are shown side by side.
-    pub(crate) const COMPARED_KEYS: [&'static str; 2] = [raft::KEY, ladder::textbook::KEY];
+    pub const COMPARED_KEYS: [&'static str; 2] = [raft::KEY, ladder::textbook::KEY];
 
     /// The names of the built-in protocols and their variants, as lessons and links write them.
     pub const KEYS: [&'static str; 32] = [

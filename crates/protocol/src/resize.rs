@@ -4,7 +4,7 @@ use super::{Member, Role, Setup};
 
 impl Setup {
     /// The role whose number a student would ask about.
-    pub(crate) fn replicated_role(&self) -> Role {
+    pub fn replicated_role(&self) -> Role {
         let roles = self.cluster().roles();
         [Role::Acceptor, Role::Participant, Role::Replica]
             .into_iter()
@@ -13,7 +13,7 @@ impl Setup {
     }
 
     /// Returns the cluster with `count` nodes of its [`Setup::replicated_role`], without validating it.
-    pub(crate) fn resized(&self, count: u8) -> Option<Setup> {
+    pub fn resized(&self, count: u8) -> Option<Setup> {
         let role = self.replicated_role();
         let names = self.names_for(role, count.into());
         if let Some(config) = self.apart() {
@@ -37,7 +37,8 @@ impl Setup {
 
     /// Gives the nodes the names that they have in an earlier cluster, if both have separate roles. The settings form
     /// knows only how many there are.
-    pub(crate) fn named_like(self, earlier: &Setup) -> Setup {
+    #[must_use]
+    pub fn named_like(self, earlier: &Setup) -> Setup {
         let Some(mut config) = earlier.apart().and(self.apart()).cloned() else { return self };
         config.acceptors = earlier.names_for(Role::Acceptor, config.acceptors.len());
         config.learners = earlier.names_for(Role::Learner, config.learners.len());

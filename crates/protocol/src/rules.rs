@@ -41,7 +41,7 @@ macro_rules! rules {
             pub const KEYS: &'static [&'static str] = &[$($key),*];
         }
 
-        impl crate::protocol::Cited for Rule {
+        impl crate::Cited for Rule {
             fn key(&self) -> &'static str {
                 match self {
                     $(Rule::$name { .. } => $key,)*
@@ -49,12 +49,12 @@ macro_rules! rules {
             }
 
 
-            fn facts(&self) -> Vec<(&'static str, crate::protocol::Fact)> {
-                use crate::protocol::rules::push_fact;
+            fn facts(&self) -> Vec<(&'static str, crate::Fact)> {
+                use crate::rules::push_fact;
                 let mut facts = Vec::new();
                 match self {
                     $(Rule::$name { $($fact),* } => {
-                        $(push_fact(&mut facts, stringify!($fact), $fact, crate::protocol::Fact::$kind);)*
+                        $(push_fact(&mut facts, stringify!($fact), $fact, crate::Fact::$kind);)*
                     })*
                 }
                 facts

@@ -22,12 +22,12 @@ impl Setup {
     }
 
     /// The rung, if this is one of the protocols that Meling and Jehl's deck constructs.
-    pub(crate) fn rung(&self) -> Option<ladder::Rung> {
+    pub fn rung(&self) -> Option<ladder::Rung> {
         if let Setup::Ladder(config) = self { config.deck_rung() } else { None }
     }
 
     /// The smallest and the largest number that a setting takes, if it is a count.
-    pub(crate) fn range_of(&self, key: &str) -> Option<(u32, u32)> {
+    pub fn range_of(&self, key: &str) -> Option<(u32, u32)> {
         let is_valid = |number: &u32| self.clone().cluster_mut().set(key, &number.to_string()).is_ok();
         // Every limit above 99 consists of nines.
         let mut valid = (0..=99).chain([999, 9_999]).filter(is_valid);
@@ -35,7 +35,7 @@ impl Setup {
     }
 
     /// Whether a node has local steps of this kind, whatever its state. The step's ballot or position is ignored.
-    pub(crate) fn has_act(&self, node: NodeId, act: Act) -> bool {
+    pub fn has_act(&self, node: NodeId, act: Act) -> bool {
         match self.role(node) {
             Role::Client => act.is_ask(),
             role => self.cluster().has_act(role, act),
@@ -43,7 +43,7 @@ impl Setup {
     }
 
     /// Whether a node has this timer, whatever its state.
-    pub(crate) fn has_timer(&self, node: NodeId, timer: Timer) -> bool {
+    pub fn has_timer(&self, node: NodeId, timer: Timer) -> bool {
         match self.role(node) {
             Role::Client => timer == Timer::Retry,
             role => self.cluster().has_timer(role, timer),
@@ -51,17 +51,17 @@ impl Setup {
     }
 
     /// Reverses [`Timer::stored`].
-    pub(crate) fn timer_stored_as(&self, timer: Timer) -> Timer {
+    pub fn timer_stored_as(&self, timer: Timer) -> Timer {
         if timer == Timer::Timeout && self.cluster().has_leases() { Timer::Lease } else { timer }
     }
 
     /// Whether this is a rung of the ladder whose promises report votes, or textbook Multi-Paxos.
-    pub(crate) fn has_reporting_servers(&self) -> bool {
+    pub fn has_reporting_servers(&self) -> bool {
         matches!(self, Setup::Ladder(config) if config.promise_carries)
     }
 
     /// Whether this cluster's runs can be timed.
-    pub(crate) fn can_be_timed(&self) -> bool {
+    pub fn can_be_timed(&self) -> bool {
         self.cluster().can_be_timed()
     }
 
@@ -107,7 +107,7 @@ impl Setup {
     }
 
     /// Every setting and every rule, each once, with its value.
-    pub(crate) fn all_settings(&self) -> Vec<(&'static str, String)> {
+    pub fn all_settings(&self) -> Vec<(&'static str, String)> {
         let mut settings = self.cluster().settings();
         let rules = self.cluster().rules();
         settings.retain(|(key, _)| rules.iter().all(|(rule, _)| rule != key));
@@ -155,7 +155,7 @@ impl Setup {
     }
 
     /// The votes that a message shows its sender to have cast, each with its slot if the protocol has a log.
-    pub(crate) fn votes_shown_by(&self, sender: NodeId, message: &Message) -> Vec<(Option<u32>, Proposal)> {
+    pub fn votes_shown_by(&self, sender: NodeId, message: &Message) -> Vec<(Option<u32>, Proposal)> {
         let is_vote = match message.kind() {
             MessageKind::Promise | MessageKind::Accepted => true,
             MessageKind::Accept => self.votes_as_it_proposes(sender),
@@ -165,7 +165,7 @@ impl Setup {
     }
 
     /// Whether a node votes for each of its proposals as it sends it, as a server that leads does.
-    pub(crate) fn votes_as_it_proposes(&self, node: NodeId) -> bool {
+    pub fn votes_as_it_proposes(&self, node: NodeId) -> bool {
         self.first_slot().is_some() && self.role(node) == Role::Server
     }
 

@@ -33,7 +33,7 @@ impl<K: Ord, V> Map<K, V> {
         self.search(key).ok().map(|at| &self.0[at].1)
     }
 
-    pub(crate) fn get_mut(&mut self, key: &K) -> Option<&mut V> {
+    pub fn get_mut(&mut self, key: &K) -> Option<&mut V> {
         self.search(key).ok().map(|at| &mut self.0[at].1)
     }
 
@@ -90,11 +90,11 @@ impl<K: Ord, V> Map<K, V> {
         self.0.iter().map(|(_, value)| value)
     }
 
-    pub(crate) fn values_mut(&mut self) -> impl Iterator<Item = &mut V> {
+    pub fn values_mut(&mut self) -> impl Iterator<Item = &mut V> {
         self.0.iter_mut().map(|(_, value)| value)
     }
 
-    pub(crate) fn retain(&mut self, is_kept: impl Fn(&K) -> bool) {
+    pub fn retain(&mut self, is_kept: impl Fn(&K) -> bool) {
         self.0.retain(|(key, _)| is_kept(key));
     }
 

@@ -1,8 +1,9 @@
 //! Named node states and transaction outcomes.
 
 /// A named node state: a state of atomic commitment (Gray; Skeen), or a ladder server's role (Meling).
-#[derive(Clone, Copy, Debug, PartialEq, Eq, PartialOrd, Ord, Hash, strum::IntoStaticStr)]
-#[cfg_attr(test, derive(strum::VariantNames))]
+#[derive(
+    Clone, Copy, Debug, PartialEq, Eq, PartialOrd, Ord, Hash, strum::IntoStaticStr, strum::VariantNames,
+)]
 #[strum(serialize_all = "kebab-case")]
 pub enum NodeState {
     /// The initial state.

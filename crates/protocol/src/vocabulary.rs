@@ -141,8 +141,13 @@ pub enum Act {
 }
 
 impl Act {
+    /// Whether the action starts a proposal, a transaction or a client request.
+    pub fn starts_proposal(self) -> bool {
+        matches!(self, Act::Prepare { .. } | Act::SendCheck | Act::Begin) || self.is_ask()
+    }
+
     /// Whether a client sends its next request in this step.
-    pub(crate) fn is_ask(self) -> bool {
+    pub fn is_ask(self) -> bool {
         matches!(self, Act::Ask | Act::AskAt { .. })
     }
 
@@ -153,8 +158,9 @@ impl Act {
 }
 
 /// A timer that a node may have running.
-#[derive(Clone, Copy, Debug, PartialEq, Eq, PartialOrd, Ord, Hash, strum::IntoStaticStr)]
-#[cfg_attr(test, derive(strum::VariantNames))]
+#[derive(
+    Clone, Copy, Debug, PartialEq, Eq, PartialOrd, Ord, Hash, strum::IntoStaticStr, strum::VariantNames,
+)]
 #[strum(serialize_all = "kebab-case")]
 pub enum Timer {
     /// A proposer times out and prepares a higher ballot.
@@ -186,12 +192,13 @@ impl Timer {
     ];
 
     /// Whether the timer counts a lease or a grant.
-    pub(crate) fn is_for_leases(self) -> bool {
+    pub fn is_for_leases(self) -> bool {
         matches!(self, Timer::Lease | Timer::Renewal)
     }
 
     /// The timer that stands for this one in links, files and traces.
-    pub(crate) fn stored(self) -> Timer {
+    #[must_use]
+    pub fn stored(self) -> Timer {
         if self == Timer::Lease { Timer::Timeout } else { self }
     }
 
@@ -208,7 +215,7 @@ impl Timer {
 
 /// A server's commitment to promise no rival of the leader.
 #[derive(Clone, Copy, Debug, PartialEq, Eq, Hash)]
-pub(crate) enum Grant {
+pub enum Grant {
     /// A leader's grant to itself lasts as long as its lease.
     To(NodeId),
     /// The server has crashed, and may have granted a lease to anyone just before.
@@ -216,8 +223,19 @@ pub(crate) enum Grant {
 }
 
 /// The phase of a proposer's current proposal.
-#[derive(Clone, Copy, Debug, Default, PartialEq, Eq, PartialOrd, Ord, Hash, strum::IntoStaticStr)]
-#[cfg_attr(test, derive(strum::VariantNames))]
+#[derive(
+    Clone,
+    Copy,
+    Debug,
+    Default,
+    PartialEq,
+    Eq,
+    PartialOrd,
+    Ord,
+    Hash,
+    strum::IntoStaticStr,
+    strum::VariantNames,
+)]
 #[strum(serialize_all = "kebab-case")]
 pub enum Phase {
     /// No proposal is in progress.

@@ -6,14 +6,14 @@ use std::hash::Hash;
 
 /// An element of the old list, of the new one or of both, by its indices.
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
-pub(crate) enum Aligned {
+pub enum Aligned {
     Old(usize),
     New(usize),
     Both(usize, usize),
 }
 
 /// Aligns two lists along their longest common subsequence. Where they differ, the old elements come first.
-pub(crate) fn align<T: Eq + Hash>(old: &[T], new: &[T]) -> Vec<Aligned> {
+pub fn align<T: Eq + Hash>(old: &[T], new: &[T]) -> Vec<Aligned> {
     let mut edits = Replace::new(Capture::new());
     let Ok(()) = lcs::diff(&mut edits, old, 0..old.len(), new, 0..new.len());
     let mut rows = Vec::new();

@@ -1,8 +1,8 @@
 //! The palette indices of values and of the owners of ballots. All views use these, so a colour means one thing.
 
 use super::protocols::{LogStyle, depiction};
-use crate::protocol::{Ballot, NodeId, Outcome, Setup, Value};
-use crate::sim::{Event, History, Packet, World};
+use protocol::{Ballot, NodeId, Outcome, Setup, Value};
+use sim::{Event, History, Packet, World};
 use std::collections::BTreeMap;
 
 /// The number of value colours in `tokens.css`, and the grey one among them.

@@ -4,7 +4,7 @@
 
 use super::stage::place::{Point, Rect};
 use super::{CellState, Emphasis, PieceKind, Size, Tint};
-use crate::protocol::MessageKind;
+use protocol::MessageKind;
 
 /// A drawing, in CSS pixels.
 #[derive(Clone, Debug, PartialEq)]

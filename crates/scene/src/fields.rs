@@ -1,9 +1,9 @@
 //! A node's fields as text, for its card, the inspector and the diagram.
 
 use super::protocols::depiction;
-use crate::protocol::{Count, Field, FieldKey, FieldValue, NodeId};
-use crate::sim::World;
-use crate::text::{Arg, Notation, say};
+use protocol::{Count, Field, FieldKey, FieldValue, NodeId};
+use sim::World;
+use text::{Arg, Notation, say};
 
 /// A field of a node.
 #[derive(Clone, Debug, PartialEq, Eq)]

@@ -5,9 +5,9 @@ use super::protocols::depiction;
 use super::stage::place::{Point, Rect};
 use super::typesetting::{Font, elided};
 use super::{Size, node_slot};
-use crate::protocol::saturating_u32;
-use crate::protocol::{MessageKind, NodeId, Role};
-use crate::text::{Arg, Notation, say};
+use protocol::saturating_u32;
+use protocol::{MessageKind, NodeId, Role};
+use text::{Arg, Notation, say};
 
 /// A figure with a short text description.
 #[derive(Clone, Debug, PartialEq)]

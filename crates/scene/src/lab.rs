@@ -1,13 +1,13 @@
 //! The sentences for the verdicts on a student's code, and the lines that a step ran.
 
 use super::View;
-use crate::check::lab::{Diagnosis, Exhaustive, LabReport, Mistake, Requirement, diagnose};
-use crate::protocol::saturating_u32;
-use crate::protocol::script::{Config, LostChange};
-use crate::protocol::{Ballot, Context, Input, NodeId, Proposal, Setup, Value};
-use crate::sim::{Event, History, Schedule, Step, World};
-use crate::text::Label as _;
-use crate::text::{Arg, Notation, Terms, lost_change, say, script_error};
+use check::lab::{Diagnosis, Exhaustive, LabReport, Mistake, Requirement, diagnose};
+use protocol::saturating_u32;
+use protocol::script::{Config, LostChange};
+use protocol::{Ballot, Context, Input, NodeId, Proposal, Setup, Value};
+use sim::{Event, History, Schedule, Step, World};
+use text::Label as _;
+use text::{Arg, Notation, Terms, lost_change, say, script_error};
 
 /// A failed requirement, in words.
 #[derive(Clone, Debug, PartialEq, Eq)]
@@ -70,7 +70,7 @@ pub fn lines_run(before: &World, step: &Step) -> Vec<u32> {
 }
 
 /// Returns the states of one ballot with one proposer and one acceptor.
-pub(crate) fn sample_ballot(config: &Config) -> Vec<World> {
+pub fn sample_ballot(config: &Config) -> Vec<World> {
     const STEPS: usize = 5;
     let start = World::new(Setup::Script(config.resized(1, 1)).into());
     let next = |world: &World| Some(world.step(&Schedule::InOrder.next(world)?).ok()?.0);
@@ -106,7 +106,7 @@ fn sentence(Diagnosis { node, mistake, .. }: &Diagnosis, notation: &Notation<'_>
     let proposal =
         |proposed: &Proposal| vec![ballot("ballot", &proposed.ballot), value("value", &proposed.value)];
     let from = |node: &NodeId| ("from", Arg::from(notation.node(*node)));
-    let kind = |kind: &crate::protocol::MessageKind| ("kind", Arg::from(kind.key()));
+    let kind = |kind: &protocol::MessageKind| ("kind", Arg::from(kind.key()));
     let have = |have: &u32| ("have", Arg::from(*have));
     let vote = |name, vote: Option<&Proposal>| {
         (

@@ -2,8 +2,8 @@
 //!
 //! Nodes can be hidden individually or by role. This affects the diagram and the stage, but not the message list.
 
-use crate::protocol::{NodeId, NodeSet, Role, Setup};
-use crate::sim::History;
+use protocol::{NodeId, NodeSet, Role, Setup};
+use sim::History;
 
 /// The user's lane order and hidden nodes.
 #[derive(Clone, Debug, Default, PartialEq, Eq)]
@@ -25,7 +25,7 @@ impl Lanes {
 
     /// Like [`Lanes::all`], but unless the user has chosen an order, rivals face each other across the acceptors, and
     /// clients across the servers.
-    pub(crate) fn on_diagram(&self, setup: &Setup) -> Vec<(NodeId, bool)> {
+    pub fn on_diagram(&self, setup: &Setup) -> Vec<(NodeId, bool)> {
         let mut lanes = self.all(setup);
         if self.order.is_empty() {
             lanes.sort_by_cached_key(|&(node, _)| setup.role(node) != Role::Client);
@@ -39,7 +39,8 @@ impl Lanes {
     }
 
     /// Returns the lanes with the diagram's order as the chosen one.
-    pub(crate) fn in_diagram_order(&self, setup: &Setup) -> Self {
+    #[must_use]
+    pub fn in_diagram_order(&self, setup: &Setup) -> Self {
         Lanes {
             order: self.on_diagram(setup).into_iter().map(|(node, _)| node).collect(),
             hidden: self.hidden,

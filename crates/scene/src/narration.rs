@@ -1,11 +1,11 @@
 //! Describes possible events and the last step in sentences.
 
 use super::View;
-use crate::protocol::saturating_u32;
-use crate::protocol::store::Operation;
-use crate::protocol::{Act, Ballot, NodeId, NodeSet, Premise, Role, Setup, Value};
-use crate::sim::{Choice, ClockEvent, Event, MsgId, Notice, Packet, Time, World};
-use crate::text::{Arg, Notation, Terms, has, milliseconds, say};
+use protocol::saturating_u32;
+use protocol::store::Operation;
+use protocol::{Act, Ballot, NodeId, NodeSet, Premise, Role, Setup, Value};
+use sim::{Choice, ClockEvent, Event, MsgId, Notice, Packet, Time, World};
+use text::{Arg, Notation, Terms, Vocabulary, has, milliseconds, say};
 
 /// Returns the name of the rule that a setting disables in this cluster, or `None` for other settings. Protocols may
 /// use the same key for different purposes.
@@ -108,7 +108,7 @@ fn act_text(notation: &Notation<'_>, world: &World, node: NodeId, act: Act) -> S
                 .say(&format!("event-{}", super::offers::act_key(act)), &[node, ("value", value.into())])
         }
         Act::Prepare { round } => {
-            let n = notation.ballot(crate::protocol::Ballot { round, proposer: node });
+            let n = notation.ballot(protocol::Ballot { round, proposer: node });
             notation.terms.say("event-prepare", &[("node", Arg::Text(notation.node(node))), ("n", n.into())])
         }
         Act::SendAccept => notation.terms.say("event-send-accept", &args),

@@ -3,9 +3,9 @@
 use super::narration::choice_text;
 use super::stage::refusals::{Severity, refusal};
 use super::{Stretch, event_words};
-use crate::protocol::{FieldKey, NodeId, Sequence, Value, saturating_u32};
-use crate::sim::{Event, History, Packet, Step, World};
-use crate::text::{Arg, Notation, Terms, say};
+use protocol::{FieldKey, NodeId, Sequence, Value, saturating_u32};
+use sim::{Event, History, Packet, Step, World};
+use text::{Arg, Notation, Terms, say};
 
 pub(crate) enum SequenceLine {
     Note(NodeId, String),

@@ -6,8 +6,8 @@ use super::illustration::{Illustration, Pen};
 use super::stage::place::{Point, Rect};
 use super::typesetting::{Font, count};
 use super::{View, node_slot, value_slot};
-use crate::protocol::{MessageKind, NodeId, Role};
-use crate::text::say;
+use protocol::{MessageKind, NodeId, Role};
+use text::say;
 
 const SLOTS_SHOWN: u32 = 4;
 /// The top of the first server, the distance between servers, and their height.

@@ -5,7 +5,7 @@
 //! receive another promise, before it sends its accept requests. Eager mode takes such steps at once.
 
 use super::{ClockEvent, Time};
-use crate::protocol::{Act, Link, NodeId, NodeSet, Timer, Value};
+use protocol::{Act, Link, NodeId, NodeSet, Timer, Value};
 
 /// A message's id within its run, counted from 0 in send order. A duplicate gets a new id.
 #[derive(Clone, Copy, Debug, Default, PartialEq, Eq, PartialOrd, Ord, Hash)]
@@ -51,25 +51,26 @@ pub enum Event {
 
 impl Event {
     /// Returns the node whose disk this event wipes.
-    pub(crate) fn wiped_node(&self) -> Option<NodeId> {
+    pub fn wiped_node(&self) -> Option<NodeId> {
         if let Event::Wipe(node) = self.bare() { Some(*node) } else { None }
     }
 
-    pub(crate) fn as_clock(&self) -> Option<&ClockEvent> {
+    pub fn as_clock(&self) -> Option<&ClockEvent> {
         if let Event::Clock(event) = self { Some(event) } else { None }
     }
 
-    pub(crate) fn timestamp(&self) -> Option<Time> {
+    pub fn timestamp(&self) -> Option<Time> {
         if let Some(ClockEvent::At(time, _)) = self.as_clock() { Some(*time) } else { None }
     }
 
     /// Returns the event without its timestamp.
-    pub(crate) fn bare(&self) -> &Event {
+    pub fn bare(&self) -> &Event {
         if let Some(ClockEvent::At(_, event)) = self.as_clock() { event } else { self }
     }
 
     /// Returns the event with a timestamp.
-    pub(crate) fn stamped(self, time: Time) -> Event {
+    #[must_use]
+    pub fn stamped(self, time: Time) -> Event {
         Event::Clock(ClockEvent::At(time, self.into()))
     }
 
@@ -86,7 +87,8 @@ impl Event {
     }
 
     /// Returns the same event for another message. An event without a message is returned unchanged.
-    pub(crate) fn with_message(&self, id: MsgId) -> Event {
+    #[must_use]
+    pub fn with_message(&self, id: MsgId) -> Event {
         match self {
             Event::Deliver(_) => Event::Deliver(id),
             Event::Drop(_) => Event::Drop(id),
@@ -112,8 +114,7 @@ impl Event {
 }
 
 /// The reason why an event is not enabled.
-#[derive(Clone, Copy, Debug, PartialEq, Eq, thiserror::Error, strum::IntoStaticStr)]
-#[cfg_attr(test, derive(strum::VariantNames))]
+#[derive(Clone, Copy, Debug, PartialEq, Eq, thiserror::Error, strum::IntoStaticStr, strum::VariantNames)]
 #[strum(serialize_all = "kebab-case")]
 pub enum NotEnabled {
     /// The cluster has no such node.

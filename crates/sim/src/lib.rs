@@ -1,7 +1,7 @@
 //! The deterministic simulator: events, the state they change, schedulers and the history tree.
 //!
-//! It reaches protocols through the enums of [`crate::protocol`]. It reads no clock, and all randomness comes from a
-//! seed.
+//! It reaches protocols through the enums of [`protocol`], and records what happens without judging it. It reads no
+//! clock, and all randomness comes from a seed.
 
 mod analysis;
 mod event;
@@ -20,40 +20,35 @@ pub use analysis::compare::{Comparison, Difference, compare};
 pub use analysis::costs::Costs;
 pub use analysis::knowledge::Knowledge;
 pub use analysis::local_history::{Envelope, LocalHistory, NodeEvent};
-pub(crate) use analysis::replay;
-pub(crate) use analysis::rounds::RoundId;
-pub(crate) use analysis::shared_ballots::{BallotLog, SharedBallot};
-pub(crate) use analysis::side_by_side;
-pub(crate) use analysis::transpose::translate_event;
-pub use analysis::transpose::{Transposed, transpose};
+pub use analysis::rounds::RoundId;
+pub use analysis::shared_ballots::{BallotLog, SharedBallot};
+pub use analysis::transpose::{translate_event, transpose};
+pub use analysis::{replay, side_by_side};
 pub use event::{Event, MsgId, NotEnabled};
 pub use history::branches::{Branch, NAME_LENGTH_MAX};
-pub use history::moments::{Glance, Mark};
+pub use history::moments::Mark;
 pub use history::{History, Moment, MomentId};
 pub use ledger::issued::{Issued, NumberBreach};
-pub use ledger::slots::{SlotBook, SlotBreach, SlotPage};
+pub use ledger::slots::SlotBreach;
 pub use ledger::{BrokenPromise, Call, Choice, Decision, Learning, Ledger, Sight, Vote};
 pub use measurement::{Distribution, Ending, Finish, Measurement, Outcome, Sample};
 pub use report::Report;
-pub use restrictions::Restrictions;
-pub(crate) use restrictions::{Ban, MoveKind};
+pub use restrictions::{Ban, MoveKind, Restrictions};
 pub use schedule::Schedule;
-pub(crate) use schedule::random::SeededRng;
-pub use schedule::random::{Latency, RandomSchedule};
-pub(crate) use schedule::routine::{awaits_answer, completion, is_client_waiting, routine_steps};
-pub use schedule::waiting::{Cutoff, TIMED_STEPS_MAX};
-pub(crate) use schedule::waiting::{IN_FLIGHT_MAX, Waiting};
+pub use schedule::random::{Latency, RandomSchedule, SeededRng};
+pub use schedule::routine::{awaits_answer, completion, is_client_waiting, routine_steps};
+pub use schedule::waiting::{Cutoff, IN_FLIGHT_MAX, TIMED_STEPS_MAX, Waiting};
 pub use step::{Notice, Step};
-pub(crate) use timing::{BorrowedDraws, Draw, RetryPolicy, TimeRange, Victim};
-pub use timing::{ClockEvent, NetworkPreset, ShortLease, Time, Timing, TimingError, TimingKey};
-pub(crate) use world::divergence::{Divergence, first_conflict};
+pub use timing::{
+    ClockEvent, Draw, NetworkPreset, RetryPolicy, ShortLease, Time, TimeRange, Timing, TimingError, TimingKey,
+};
+pub use world::divergence::{Divergence, first_conflict};
 pub use world::fingerprint::{
-    cuts_fingerprint, fingerprint_of, ledger_fingerprint, node_fingerprint, packet_fingerprint,
-    world_fingerprint,
+    cuts_fingerprint, fingerprint_of, lease_order_fingerprint, ledger_fingerprint, node_fingerprint,
+    packet_fingerprint, world_fingerprint,
 };
 pub use world::observer::{Heard, Observer};
-pub(crate) use world::timetable::Timetable;
-pub use world::{Packet, Parts, PendingTimer, World};
+pub use world::timetable::Timetable;
+pub use world::{EarlyExpiry, LeaseChange, Packet, Parts, PendingTimer, World};
 
-pub(crate) use world::fingerprint::lease_order_fingerprint;
-pub(crate) use world::{EarlyExpiry, LeaseChange};
+pub(crate) use timing::{BorrowedDraws, Victim};

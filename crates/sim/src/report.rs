@@ -3,7 +3,7 @@
 //! The history keeps a report for each moment, so that views read what happened instead of comparing states. Searches
 //! make no reports.
 
-use crate::protocol::{Bug, Observation, Proposal};
+use protocol::{Bug, Observation, Proposal};
 
 /// The report of one step. All of it comes from the node at which the step happened.
 #[derive(Clone, Debug, Default, PartialEq, Eq)]
@@ -18,7 +18,7 @@ impl Report {
     pub(super) const EMPTY: &Report = &Report { observations: Vec::new(), bugs: Vec::new() };
 
     /// The node's votes, each with its slot if the protocol has a log.
-    pub(crate) fn votes(&self) -> impl DoubleEndedIterator<Item = (Option<u32>, &Proposal)> {
+    pub fn votes(&self) -> impl DoubleEndedIterator<Item = (Option<u32>, &Proposal)> {
         self.observations.iter().filter_map(|observation| match observation {
             Observation::Accepted(proposal) => Some((None, proposal)),
             Observation::AcceptedIn(slot, proposal) => Some((Some(*slot), proposal)),

@@ -1,12 +1,12 @@
 //! The moves that a task or a challenge forbids.
 
 use super::{ClockEvent, Event};
-use crate::protocol::{Act, NodeId, Timer};
+use protocol::{Act, NodeId, Timer};
 
 /// A kind of move that can be forbidden. Its name is the script's keyword for it.
 #[derive(Clone, Copy, Debug, PartialEq, Eq, strum::EnumString, strum::IntoStaticStr, strum::VariantNames)]
 #[strum(serialize_all = "kebab-case", ascii_case_insensitive)]
-pub(crate) enum MoveKind {
+pub enum MoveKind {
     Crash,
     Restart,
     Wipe,
@@ -58,16 +58,9 @@ impl MoveKind {
     }
 }
 
-impl Act {
-    /// Whether the action starts a proposal, a transaction or a client request.
-    pub(crate) fn starts_proposal(self) -> bool {
-        matches!(self, Act::Prepare { .. } | Act::SendCheck | Act::Begin) || self.is_ask()
-    }
-}
-
 /// A kind of move that is forbidden at one node, or everywhere.
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
-pub(crate) struct Ban {
+pub struct Ban {
     pub kind: MoveKind,
     pub node: Option<NodeId>,
 }
@@ -80,7 +73,7 @@ impl From<MoveKind> for Ban {
 
 /// A set of forbidden moves.
 #[derive(Clone, Debug, Default, PartialEq, Eq)]
-pub struct Restrictions(pub(crate) Vec<Ban>);
+pub struct Restrictions(pub Vec<Ban>);
 
 impl Restrictions {
     /// Whether an event is forbidden.
@@ -88,7 +81,7 @@ impl Restrictions {
         self.violated_by(event).is_some()
     }
 
-    pub(crate) fn violated_by(&self, event: &Event) -> Option<Ban> {
+    pub fn violated_by(&self, event: &Event) -> Option<Ban> {
         // A new partition also heals the links within its groups.
         let heals = |ban: &Ban| ban.kind == MoveKind::Heal && matches!(event.bare(), Event::Partition(_));
         let applies = |ban: &Ban| ban.kind.covers(event) && (ban.node.is_none() || ban.node == event.node());

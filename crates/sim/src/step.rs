@@ -1,7 +1,7 @@
 //! The record of one event's effects, such as the rules applied and the messages sent or lost.
 
 use super::{Event, Packet};
-use crate::protocol::{NodeId, Rule};
+use protocol::{NodeId, Rule};
 use std::rc::Rc;
 
 /// The effects of one event.

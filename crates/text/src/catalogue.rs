@@ -58,7 +58,7 @@ pub fn keys() -> Vec<String> {
         Entry::Message(message) => Some(message.id.name.to_owned()),
         _ => None,
     };
-    parse(SOURCES[0].messages).entries().filter_map(key).collect()
+    parse(&SOURCES[0].messages().unwrap_or_default()).entries().filter_map(key).collect()
 }
 
 /// The messages of one language.

@@ -3,7 +3,8 @@
 
 use super::catalogue::{attribute, has, say};
 use super::language::{current_language, in_english};
-use crate::protocol::is_letter_or_digit;
+use crate::{ENGLISH, language_files};
+use protocol::is_letter_or_digit;
 use std::cell::{Cell, RefCell};
 
 /// A glossary term.
@@ -41,12 +42,14 @@ thread_local! {
 
 /// Returns the glossary of the current language.
 fn glossary() -> &'static Glossary {
+    let has_arrived = language_files().all(|file| file.peek().is_some());
+    let current = if has_arrived { current_language() } else { ENGLISH };
     CACHE.with_borrow_mut(|cache| {
-        if let Some((_, glossary)) = cache.iter().find(|(language, _)| *language == current_language()) {
+        if let Some((_, glossary)) = cache.iter().find(|(language, _)| *language == current) {
             return *glossary;
         }
         let glossary: &'static Glossary = Box::leak(Box::new(Glossary::read()));
-        cache.push((current_language(), glossary));
+        cache.push((current, glossary));
         glossary
     })
 }

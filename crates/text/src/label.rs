@@ -1,22 +1,26 @@
 //! The names of enum values in the catalogue.
 
 use super::say;
-use crate::protocol::errata::Erratum;
-use crate::protocol::script::LabStage;
-use crate::protocol::{NodeState, Phase, Role, Setup, Timer};
+use check::lab::Requirement;
+use check::{Invariant, Property};
+use protocol::errata::Erratum;
+use protocol::script::LabStage;
+use protocol::{NodeState, Phase, Role, Setup, Timer};
+use sim::{Latency, MoveKind, NotEnabled};
 
 /// A type whose every value has a message in the catalogue.
-pub(crate) trait Label {
+pub trait Label {
     /// The value's text in the current language.
     fn label(&self) -> String;
 }
 
 /// Implements [`Label`] for enums whose message keys follow a pattern, and tests that no variant lacks one.
+#[macro_export]
 macro_rules! labels {
     ($($name:ty => $pattern:literal,)+) => {
-        $(impl $crate::text::Label for $name {
+        $(impl $crate::Label for $name {
             fn label(&self) -> String {
-                $crate::text::say(&format!($pattern, self.key()), &[])
+                $crate::say(&format!($pattern, self.key()), &[])
             }
         })+
 
@@ -24,15 +28,20 @@ macro_rules! labels {
         fn every_variant_has_a_label() {
             $(for variant in <$name as strum::VariantNames>::VARIANTS {
                 let key = format!($pattern, variant);
-                assert!($crate::text::has(&key), "{key}");
+                assert!($crate::has(&key), "{key}");
             })+
         }
     };
 }
-pub(crate) use labels;
 
 labels! {
     Erratum => "erratum-{}",
+    Invariant => "invariant-{}",
+    Latency => "delay-{}",
+    MoveKind => "move-kind-{}",
+    NotEnabled => "refused-{}",
+    Property => "property-{}",
+    Requirement => "requirement-{}",
     NodeState => "state-{}",
     Phase => "phase-{}",
     Role => "role-{}",
@@ -47,7 +56,7 @@ impl Label for Setup {
 }
 
 /// The name of several nodes with this role.
-pub(crate) fn plural_role(role: Role) -> String {
+pub fn plural_role(role: Role) -> String {
     say(&format!("role-{}", role.plural()), &[])
 }
 

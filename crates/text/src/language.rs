@@ -1,7 +1,10 @@
-//! The embedded languages. Each thread has one current language, so callers of [`say`] never name it.
+//! The languages. Each thread has one current language, so callers of [`say`] never name it.
 
 use super::catalogue::{Messages, say};
+use super::content::{self, File};
+use super::phrases::{self, Phrases};
 use std::cell::{Cell, OnceCell};
+use std::sync::{LazyLock, OnceLock};
 
 /// A language of the interface.
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
@@ -15,18 +18,53 @@ pub struct Language {
 /// The tag of the default language.
 pub const ENGLISH: &str = "en";
 
-/// A folder of `static/text/`, as the build script embeds it.
+/// A folder of `static/text/`.
 pub(crate) struct Source {
-    pub tag: &'static str,
+    tag: &'static str,
     name: &'static str,
-    /// Fluent source text.
-    pub messages: &'static str,
-    /// See [`phrase`]. Sorted by key.
-    phrases: &'static [(&'static str, &'static str)],
+    /// Its files, without the lessons.
+    files: Vec<&'static File>,
+    phrases: OnceLock<Phrases>,
 }
 
 /// All languages, English first.
-pub(crate) static SOURCES: &[Source] = include!(concat!(env!("OUT_DIR"), "/languages.rs"));
+pub(crate) static SOURCES: LazyLock<Vec<Source>> = LazyLock::new(|| {
+    let tag = |file: &File| file.path.split('/').nth(1).unwrap_or_default();
+    let is_interface = |file: &&File| file.path.starts_with("text/") && !file.path.contains("/lessons/");
+    let files: Vec<&File> = content::files().filter(is_interface).collect();
+    let mut sources: Vec<Source> = (files.chunk_by(|a, b| tag(a) == tag(b)))
+        .map(|files| Source {
+            tag: tag(files[0]),
+            name: files.iter().map(|file| file.head).find(|name| !name.is_empty()).unwrap_or(tag(files[0])),
+            files: files.to_vec(),
+            phrases: OnceLock::new(),
+        })
+        .collect();
+    sources.sort_by_key(|source| source.tag != ENGLISH);
+    sources
+});
+
+impl Source {
+    /// Concatenates the files whose names end with `suffix`. Returns `None` until they have arrived.
+    fn text(&self, suffix: &str) -> Option<String> {
+        let files = self.files.iter().filter(|file| file.path.ends_with(suffix));
+        Some(files.map(|file| file.peek()).collect::<Option<Vec<_>>>()?.join("\n"))
+    }
+
+    /// The Fluent source text.
+    pub fn messages(&self) -> Option<String> {
+        self.text(".ftl")
+    }
+
+    fn phrases(&self) -> Option<&Phrases> {
+        if self.phrases.get().is_none() {
+            let phrases = phrases::parse(&self.text("/titles.txt")?, &self.text("/code.txt")?);
+            self.phrases
+                .get_or_init(|| phrases.unwrap_or_else(|error| panic!("static/text/{}/{error}", self.tag)));
+        }
+        self.phrases.get()
+    }
+}
 
 thread_local! {
     /// One catalogue for each of [`SOURCES`], parsed on first use.
@@ -48,6 +86,11 @@ pub fn set_language(tag: &str) -> bool {
 /// The tag of the current language.
 pub fn current_language() -> &'static str {
     SOURCES[CURRENT.get()].tag
+}
+
+/// The messages and phrases of the current language. Until they arrive, all text is in English.
+pub fn language_files() -> impl Iterator<Item = &'static File> {
+    SOURCES[CURRENT.get()].files.iter().copied()
 }
 
 /// The writing direction of the current language: `ltr` or `rtl`.
@@ -73,7 +116,11 @@ pub fn in_language<T>(tag: &str, act: impl FnOnce() -> T) -> T {
 pub(super) fn with_catalogues<T>(find: impl Fn(&Messages) -> Option<T>) -> Option<T> {
     CATALOGUES.with(|catalogues| {
         [CURRENT.get(), 0].into_iter().find_map(|at| {
-            find(catalogues[at].get_or_init(|| Messages::new(SOURCES[at].tag, SOURCES[at].messages)))
+            if catalogues[at].get().is_none() {
+                let messages = SOURCES[at].messages()?;
+                catalogues[at].get_or_init(|| Messages::new(SOURCES[at].tag, &messages));
+            }
+            find(catalogues[at].get()?)
         })
     })
 }
@@ -81,8 +128,7 @@ pub(super) fn with_catalogues<T>(find: impl Fn(&Messages) -> Option<T>) -> Optio
 /// Translates a chapter title or a line of pseudo-code. For the slug of a lesson whose text is not translated, returns its
 /// title and summary, separated by a tab.
 pub fn phrase(name: &str) -> Option<&'static str> {
-    let phrases = SOURCES[CURRENT.get()].phrases;
-    phrases.binary_search_by_key(&name, |(key, _)| key).ok().map(|at| phrases[at].1)
+    SOURCES[CURRENT.get()].phrases()?.get(name).map(String::as_str)
 }
 
 /// Formats a count with the language's digit grouping. Ordinals, such as step numbers, are not grouped.
@@ -108,11 +154,11 @@ pub fn tenths(number: u64) -> String {
 }
 
 /// Formats a time, given in tenths of a millisecond, without its unit: 75 becomes 7.5, and 100 becomes 10.
-pub(crate) fn time_number(ticks: u64) -> String {
+pub fn time_number(ticks: u64) -> String {
     if ticks.is_multiple_of(10) { grouped(ticks / 10) } else { tenths(ticks) }
 }
 
 /// Like [`time_number`], with the unit.
-pub(crate) fn milliseconds(ticks: u64) -> String {
+pub fn milliseconds(ticks: u64) -> String {
     say("time-ms", &[("number", time_number(ticks).into())])
 }

@@ -1,6 +1,7 @@
-//! The message catalogue and each deck's notation.
+//! The words: the message catalogue, each deck's notation, and the built-in [`content`] as plain text. This crate names
+//! the types of the crates below it, and knows neither lessons nor layout.
 //!
-//! Other modules supply keys and arguments. The sentences are Fluent files in `static/text/`, with one folder per
+//! Other crates supply keys and arguments. The sentences are Fluent files in `static/text/`, with one folder per
 //! language. A deck's own name for a message kind or a field is an attribute of the common message.
 //!
 //! Pass counts to the catalogue as numbers, or format them with `grouped` and `tenths`. Pass identifiers,
@@ -12,15 +13,17 @@
 
 mod catalogue;
 mod code;
+pub mod content;
 mod glossary;
 mod label;
 mod language;
 mod mentions;
 mod notation;
+mod phrases;
 mod places;
 mod pvalues;
-pub(crate) mod quote;
-pub(crate) mod readable;
+pub mod quote;
+pub mod readable;
 mod script;
 mod states;
 mod vocabulary;
@@ -28,16 +31,12 @@ mod vocabulary;
 pub use catalogue::{Arg, has, keys, say, say_as};
 pub use code::code_lines;
 pub use glossary::{Met, Piece, Term, mentions, terms};
-pub(crate) use label::{Label, labels, plural_role};
-pub use language::in_language;
+pub use label::{Label, plural_role};
 pub use language::{
-    ENGLISH, Language, current_language, direction, grouped, in_english, languages, phrase, set_language,
-    tenths,
+    ENGLISH, Language, current_language, direction, grouped, in_english, in_language, language_files,
+    languages, milliseconds, phrase, set_language, tenths, time_number,
 };
-pub(crate) use language::{milliseconds, time_number};
 pub use mentions::{Mention, node_mentions};
-pub(crate) use notation::pair;
-pub use notation::{Notation, Terms, node_label, state_word};
-pub(crate) use script::lost_change;
-pub use script::script_warnings;
-pub use script::{misspelling, script_error};
+pub use notation::{Notation, Terms, node_label, pair, state_word};
+pub use script::{lost_change, misspelling, script_error, script_warnings};
+pub use vocabulary::Vocabulary;

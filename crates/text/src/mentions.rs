@@ -1,7 +1,7 @@
 //! Finds the names of a cluster's nodes in a text.
 
 use super::{ENGLISH, current_language, node_label};
-use crate::protocol::{NodeId, Setup};
+use protocol::{NodeId, Setup};
 
 #[derive(Debug, PartialEq)]
 pub enum Mention<'a> {
@@ -44,7 +44,7 @@ fn is_article(word: &str, before: &str, after: &str) -> bool {
 #[cfg(test)]
 mod tests {
     use super::*;
-    use crate::protocol::synod::Config;
+    use protocol::synod::Config;
 
     fn bracketed(proposer: &str, text: &str) -> String {
         let mut config = Config::apart(2, 3, 0);

@@ -3,8 +3,8 @@
 use super::Label;
 use super::catalogue::attribute;
 use super::{Arg, say, say_as};
-use crate::protocol::synod::BallotNotation;
-use crate::protocol::{
+use protocol::synod::BallotNotation;
+use protocol::{
     Ballot, Content, Fact, Field, FieldKey, FieldValue, Message, MessageKind, NodeId, NodeState, Numbering,
     Premise, Proposal, Rule, Setup, Value,
 };
@@ -53,7 +53,7 @@ impl Terms {
     }
 
     /// The terms of the deck that a protocol comes from, if they differ from the standard ones.
-    pub(crate) fn of_deck(setup: &Setup) -> Option<Self> {
+    pub fn of_deck(setup: &Setup) -> Option<Self> {
         let terms = if matches!(setup, Setup::Ladder(_)) { Terms::Meling } else { Terms::usual(setup) };
         (terms != Terms::Standard).then_some(terms)
     }
@@ -136,7 +136,7 @@ pub struct Notation<'a> {
 
 impl Notation<'_> {
     /// Whether ballots are written round.server.
-    pub(crate) fn has_round_first(&self) -> bool {
+    pub fn has_round_first(&self) -> bool {
         self.terms.has_round_first()
             || matches!(self.setup, Setup::Synod(config)
                 if config.switches.notation == BallotNotation::RoundServer)
@@ -354,7 +354,7 @@ impl Notation<'_> {
 
     /// Formats a catalogue message whose arguments come from a protocol. A message that relies on a premise has an
     /// attribute such as `.unless-kept-promises`, for a cluster that has turned it off.
-    pub(crate) fn with_facts(&self, key: &str, facts: &[(&str, Fact)]) -> String {
+    pub fn with_facts(&self, key: &str, facts: &[(&str, Fact)]) -> String {
         let args: Vec<_> = facts.iter().map(|(name, fact)| (*name, self.fact(fact))).collect();
         let mut missing = Premise::VARIANTS.iter().filter(|&&premise| !self.setup.cluster().upholds(premise));
         let cautious =
@@ -381,7 +381,7 @@ impl Notation<'_> {
 }
 
 /// Writes a ballot and a value, which may have been shortened, in the one way that every view does: `(8, foo)`.
-pub(crate) fn pair(ballot_text: &str, value: &str, ballot: Ballot) -> String {
+pub fn pair(ballot_text: &str, value: &str, ballot: Ballot) -> String {
     if ballot == Ballot::UNNUMBERED { value.to_owned() } else { format!("({ballot_text}, {value})") }
 }
 

@@ -2,20 +2,20 @@
 
 use super::notation::{Notation, Terms};
 use super::say;
-use crate::protocol::{Ballot, Content, Message, Value};
+use protocol::{Ballot, Content, Message, Value};
 
 /// A promise with more reports is described in its compact notation.
 const REPORTS_MAX: usize = 3;
 
 impl Notation<'_> {
     /// Formats a slot: "slot 2".
-    pub(crate) fn slot(&self, slot: u32) -> String {
+    pub fn slot(&self, slot: u32) -> String {
         let key = if self.setup.executes_on_arrival() { "grid-position" } else { "grid-slot" };
         self.say(key, &[("slot", slot.to_string().into())])
     }
 
     /// Formats some slots: "slot 2" or "slots 1, 3".
-    pub(crate) fn slots_named(&self, slots: &[u32]) -> String {
+    pub fn slots_named(&self, slots: &[u32]) -> String {
         match slots {
             [only] => self.slot(*only),
             _ => say("token-slots", &[("slots", slot_list(slots).into())]),
@@ -23,20 +23,20 @@ impl Notation<'_> {
     }
 
     /// Returns the request that a reply answers and its result, unless the protocol replies with whole states.
-    pub(crate) fn reply<'a>(&self, message: &'a Message) -> Option<(&'a Value, Option<Value>)> {
+    pub fn reply<'a>(&self, message: &'a Message) -> Option<(&'a Value, Option<Value>)> {
         let Content::Sequence(state, _) = message.content() else { return None };
         self.setup.cluster().answered_request(state)
     }
 
     /// Formats a message's commit index, once it covers a slot.
-    pub(crate) fn commit_index(message: &Message) -> Option<String> {
+    pub fn commit_index(message: &Message) -> Option<String> {
         let commit = message.commit_index().filter(|&commit| commit > 0)?;
         Some(say("token-commit-index", &[("slot", commit.to_string().into())]))
     }
 
     /// Returns a message's ballot and slot, as far as it has them: "ballot 1" and "slot 2". If it has details,
     /// returns those.
-    pub(crate) fn places(&self, message: &Message) -> Vec<String> {
+    pub fn places(&self, message: &Message) -> Vec<String> {
         let details = message.details();
         if !details.is_empty() {
             return details
@@ -50,7 +50,7 @@ impl Notation<'_> {
 
     /// Formats a message for a reader. Unless the deck has a notation for logs, a log message names its ballot and slot:
     /// `accept x (ballot 1, slot 2)`. Scripts and traces use [`Notation::message`], which never changes.
-    pub(crate) fn describe(&self, message: &Message) -> String {
+    pub fn describe(&self, message: &Message) -> String {
         let places: Vec<String> =
             self.places(message).into_iter().chain(Self::commit_index(message)).collect();
         let kind = self.kind(message.kind());

@@ -2,7 +2,7 @@
 
 use super::notation::Notation;
 use super::states::braces;
-use crate::protocol::{Ballot, Proposal, SlotEntry, Value};
+use protocol::{Ballot, Proposal, SlotEntry, Value};
 
 impl Notation<'_> {
     /// Formats a pvalue, `<0.1, 1, A>`, or a proposal without a ballot, `<1, A>`.
@@ -23,7 +23,7 @@ impl Notation<'_> {
     }
 
     /// The same for a sentence: `(1, m1) in slot 2`.
-    pub(crate) fn vote_in_slot(&self, slot: u32, proposal: &Proposal) -> String {
+    pub fn vote_in_slot(&self, slot: u32, proposal: &Proposal) -> String {
         if self.terms.has_pvalues() {
             return self.pvalue_of(slot, proposal);
         }

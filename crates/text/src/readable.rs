@@ -1,13 +1,13 @@
 //! A node's collections in words, for the inspector: one log entry to a line, and no brackets.
 
 use super::{Notation, Terms, node_label, say};
-use crate::protocol::{Ballot, FieldValue, LearnEntry, NodeId, Sequence, SlotEntry, Value, saturating_u32};
+use protocol::{Ballot, FieldValue, LearnEntry, NodeId, Sequence, SlotEntry, Value, saturating_u32};
 
 /// Of a longer collection, only the end is listed.
 const ENTRIES_MAX: usize = 8;
 
 /// Returns `None` for a value that is no collection.
-pub(crate) fn readable(notation: &Notation<'_>, value: &FieldValue) -> Option<String> {
+pub fn readable(notation: &Notation<'_>, value: &FieldValue) -> Option<String> {
     let (entries, separator): (Vec<String>, _) = match value {
         FieldValue::Slots(votes) | FieldValue::Pvalues(votes) => {
             (votes.iter().map(|entry| vote(notation, entry)).collect(), "\n")

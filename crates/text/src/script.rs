@@ -1,9 +1,9 @@
 //! Words the errors in a student's code.
 
 use super::{Arg, say};
-use crate::protocol::MessageKind;
-use crate::protocol::saturating_u32;
-use crate::protocol::script::{Cause, LostChange, Misspelling, Program, ScriptError, limits};
+use protocol::MessageKind;
+use protocol::saturating_u32;
+use protocol::script::{Cause, LostChange, Misspelling, Program, ScriptError, limits};
 
 /// Describes an error with its line. Code is set in backticks.
 pub fn script_error(error: &ScriptError) -> String {
@@ -22,7 +22,7 @@ pub fn misspelling(field: &Misspelling) -> String {
 }
 
 /// Warns of a change to a copy.
-pub(crate) fn lost_change(change: &LostChange) -> String {
+pub fn lost_change(change: &LostChange) -> String {
     let why = about("script-lost-change", &change.name);
     say("script-at-line", &[("line", change.line.to_string().into()), ("why", why.into())])
 }

@@ -1,14 +1,14 @@
 //! Formats a ladder server's state: the executed requests, as a list or as the deck's σ.
 
 use super::notation::{Notation, Terms, node_label};
-use crate::protocol::{Ballot, LearnEntry, NodeId, Sequence, SlotEntry, Value};
+use protocol::{Ballot, LearnEntry, NodeId, Sequence, SlotEntry, Value};
 
 /// The maximum number of values shown for a state. A longer state shows only its last values.
 const SHOWN_MAX: usize = 9;
 
 impl Notation<'_> {
     /// Formats a server's state for a reader: `[m2, m1]`, or [`Notation::state`] in Meling's terms.
-    pub(crate) fn executed(&self, state: &Sequence, server: Option<NodeId>) -> String {
+    pub fn executed(&self, state: &Sequence, server: Option<NodeId>) -> String {
         if self.terms == Terms::Meling {
             return self.state(state, server);
         }

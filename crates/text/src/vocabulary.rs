@@ -2,33 +2,40 @@
 
 use super::catalogue::attribute;
 use super::{Arg, Notation, Terms, in_english, say};
-use crate::protocol::{FieldKey, Message, MessageKind, NodeId, Phase, Setup, Timer};
+use protocol::{FieldKey, Message, MessageKind, NodeId, Phase, Setup, Timer};
 
-impl Setup {
-    fn own_term(&self, key: &str, args: &[(&str, Arg)]) -> Option<String> {
-        attribute(self.cluster().vocabulary()?, key, args)
-    }
-
+/// The words of a protocol that has its own, such as Raft's *term* for *ballot*.
+pub trait Vocabulary {
     /// Formats a catalogue message in the protocol's terms.
-    pub(crate) fn say(&self, key: &str, args: &[(&str, Arg)]) -> String {
-        self.own_term(key, args).unwrap_or_else(|| say(key, args))
-    }
+    fn say(&self, key: &str, args: &[(&str, Arg)]) -> String;
 
     /// Returns the name that a trace or a script gives a kind, field, phase or timer: the first word of the protocol's
     /// English term, or else its key.
-    pub(crate) fn identifier(&self, category: &str, key: &str) -> String {
-        let own = in_english(|| self.own_term(&format!("{category}-{key}"), &[]));
+    fn identifier(&self, category: &str, key: &str) -> String;
+}
+
+impl Vocabulary for Setup {
+    fn say(&self, key: &str, args: &[(&str, Arg)]) -> String {
+        own_term(self, key, args).unwrap_or_else(|| say(key, args))
+    }
+
+    fn identifier(&self, category: &str, key: &str) -> String {
+        let own = in_english(|| own_term(self, &format!("{category}-{key}"), &[]));
         own.as_deref().and_then(|term| term.split(' ').next()).unwrap_or(key).to_owned()
     }
 }
 
+fn own_term(setup: &Setup, key: &str, args: &[(&str, Arg)]) -> Option<String> {
+    attribute(setup.cluster().vocabulary()?, key, args)
+}
+
 impl Notation<'_> {
     /// Formats a catalogue message in the protocol's terms, or else in the deck's.
-    pub(crate) fn say(&self, key: &str, args: &[(&str, Arg)]) -> String {
-        self.setup.own_term(key, args).unwrap_or_else(|| self.terms.say(key, args))
+    pub fn say(&self, key: &str, args: &[(&str, Arg)]) -> String {
+        own_term(self.setup, key, args).unwrap_or_else(|| self.terms.say(key, args))
     }
 
-    pub(crate) fn kind(&self, kind: MessageKind) -> String {
+    pub fn kind(&self, kind: MessageKind) -> String {
         match (self.setup, kind) {
             (
                 _,
@@ -42,7 +49,7 @@ impl Notation<'_> {
     }
 
     /// In PMMC, an acceptor refuses with its usual reply, which then has a rival's ballot. That is no promise or vote.
-    pub(crate) fn kind_to(&self, receiver: NodeId, message: &Message) -> String {
+    pub fn kind_to(&self, receiver: NodeId, message: &Message) -> String {
         let is_refusal = matches!(self.setup, Setup::Pmmc(_))
             && matches!(message.kind(), MessageKind::Promise | MessageKind::Accepted)
             && message.ballot().is_some_and(|ballot| ballot.proposer != receiver);
@@ -53,15 +60,15 @@ impl Notation<'_> {
         })
     }
 
-    pub(crate) fn field_name(&self, field: FieldKey) -> String {
+    pub fn field_name(&self, field: FieldKey) -> String {
         self.say(&format!("field-{}", field.key()), &[])
     }
 
-    pub(crate) fn phase(&self, phase: Phase) -> String {
+    pub fn phase(&self, phase: Phase) -> String {
         self.setup.say(&format!("phase-{}", phase.key()), &[])
     }
 
-    pub(crate) fn timer(&self, timer: Timer) -> String {
+    pub fn timer(&self, timer: Timer) -> String {
         self.setup.say(&format!("timer-{}", timer.key()), &[])
     }
 }

@@ -5,13 +5,13 @@ use super::check::SearchJob;
 use super::lab::LabJob;
 use super::measure::MeasurementJob;
 use super::{Job, Picture, Reply, WorkerRequest, Writing, apply_locale, read_run, write_reply};
-use crate::picture::{Subject, Wanted, export, export_explanation, export_grid};
-use crate::scene::Lanes;
-use crate::share::{
+use lesson::share::{
     LinkError, Qr, Run, RunError, itf_states_exceed, parse_packed, write_events, write_file, write_itf,
     write_packed, write_shiviz_file,
 };
-use crate::text::say;
+use scene::Lanes;
+use scene::picture::{Subject, Wanted, export, export_explanation, export_grid};
+use text::say;
 
 /// The size limit of an exported trace. The page holds several copies of a download in memory.
 const TRACE_MEGABYTES_MAX: u32 = 100;

@@ -2,10 +2,10 @@
 
 use super::frame;
 use super::message::{Reply, write_reply};
-use crate::check::breaking::{Breakage, BreakingRun, BreakingSearch, Conclusion};
-use crate::share::{LinkError, Run, RunError, parse_packed, write_packed};
-use crate::text::Terms;
+use check::breaking::{Breakage, BreakingRun, BreakingSearch, Conclusion};
+use lesson::share::{LinkError, Run, RunError, parse_packed, write_packed};
 use serde::{Deserialize, Serialize};
+use text::Terms;
 
 /// The parameters of the search, apart from the replay.
 #[derive(Clone, Copy, Debug, PartialEq, Serialize, Deserialize)]
@@ -60,7 +60,7 @@ impl BreakingJob {
 }
 
 /// Decodes the final reply.
-pub(crate) fn parse_conclusion(reply: &str) -> Option<Conclusion> {
+pub fn parse_conclusion(reply: &str) -> Option<Conclusion> {
     let (head, texts) = frame::parse(reply)?;
     Some(match head {
         Head::AtLimit(runs) => Conclusion::AtLimit(runs),

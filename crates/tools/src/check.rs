@@ -2,14 +2,14 @@
 
 use super::message::{Check, Reply, write_reply};
 use super::report::{Sample, SearchReport, SearchState};
-use crate::check::{
+use check::{
     Bounds, BoundsError, Counterexample, Finder, Goal, Outcome, Preset, RandomSearch, Spent, StandardCheck,
     Violation, properties,
 };
-use crate::share::{LinkError, Run, RunError, parse_packed, write_packed};
-use crate::sim::{Event, History};
-use crate::text::{Terms, say};
+use lesson::share::{LinkError, Run, RunError, parse_packed, write_packed};
+use sim::{Event, History};
 use std::rc::Rc;
+use text::{Terms, say};
 
 pub(super) struct SearchJob {
     id: u32,

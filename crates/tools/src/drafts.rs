@@ -1,11 +1,11 @@
 //! Operations on lessons that users write. Errors are sentences for the author.
 
-use crate::lesson::public::SpeakerNotes;
-use crate::lesson::{self, LessonError};
-use crate::protocol::saturating_u32;
-use crate::share::{OWN, OWN_LINK, parse_own_link, public_source, write_own_link};
-use crate::sim::History;
-use crate::text::{Terms, say};
+use lesson::LessonError;
+use lesson::public::SpeakerNotes;
+use lesson::share::{OWN, OWN_LINK, parse_own_link, public_source, write_own_link};
+use protocol::saturating_u32;
+use sim::History;
+use text::{Terms, say};
 
 /// Writes the current branch of a run as a lesson.
 pub fn record(title: &str, history: &History, terms: Terms) -> Result<String, String> {

@@ -1,11 +1,10 @@
 //! Runs a student's code: the calls for steps on the stage, and whole checks in slices.
 
 use super::message::{Reply, write_reply};
-use crate::check::lab::{CodeCheck, LabReport};
-use crate::protocol::script::HAS_INTERPRETER;
-use crate::protocol::script::remote::Missing;
-use crate::share::{LinkError, Run, parse_link, parse_packed, write_packed};
-use crate::text::{Terms, say};
+use check::lab::{CodeCheck, LabReport};
+use lesson::share::{LinkError, Run, parse_link, parse_packed, write_packed};
+use protocol::script::remote::Missing;
+use text::{Terms, say};
 
 /// Makes the calls that the page lacks, and encodes their results.
 pub(super) fn answer_calls(calls: &str) -> Result<String, String> {
@@ -27,8 +26,7 @@ impl LabJob {
     }
 
     pub fn advance(&mut self, states: u32) -> bool {
-        // The starter page checks no code, and so need not compile these searches.
-        HAS_INTERPRETER && !self.check.advance(states)
+        !self.check.advance(states)
     }
 
     pub fn report(&self) -> String {
@@ -44,6 +42,6 @@ impl LabJob {
 }
 
 /// Decodes a report, whose runs are still packed.
-pub(crate) fn parse_report(text: &str) -> Option<LabReport<String>> {
+pub fn parse_report(text: &str) -> Option<LabReport<String>> {
     serde_json::from_str(text).ok()
 }

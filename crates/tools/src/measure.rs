@@ -1,8 +1,8 @@
 //! Plays the runs of a measurement in slices, and reports their distributions so far.
 
 use super::message::{Reply, write_reply};
-use crate::share::parse_measurement;
-use crate::sim::{Distribution, Measurement};
+use lesson::share::parse_measurement;
+use sim::{Distribution, Measurement};
 
 pub(super) struct MeasurementJob {
     id: u32,

@@ -1,16 +1,13 @@
-//! Messages between the page and its worker. Both run the same module, so the format needs no version.
+//! Messages between the page and its worker. Both come from one build, so the format needs no version.
 
 use super::breaking::BreakingPlan;
 use super::frame;
-use crate::check::spec::TlcFile;
-use crate::picture::Wanted;
-use crate::protocol::NodeId;
-use crate::scene::causes::Why;
-use crate::text::{current_language, set_language};
+use check::spec::TlcFile;
+use protocol::NodeId;
+use scene::causes::Why;
+use scene::picture::Wanted;
 use serde::{Deserialize, Serialize};
-
-/// The version that the worker reports when it is ready.
-pub const BUILD: &str = env!("CARGO_PKG_VERSION");
+use text::{ENGLISH, content, current_language, language_files, set_language};
 
 /// A request from the page to the worker.
 #[derive(Clone, Debug, PartialEq)]
@@ -50,7 +47,7 @@ pub struct Check<'a> {
     pub at: usize,
     /// Whether the steps before that position count against the bounds.
     pub is_hint: bool,
-    /// The bounds, as formatted by [`Bounds::write`](crate::check::Bounds::write).
+    /// The bounds, as formatted by [`Bounds::write`](check::Bounds::write).
     pub bounds: &'a str,
     /// The goals, separated by semicolons; empty for all properties of the protocol.
     pub goals: &'a str,
@@ -78,7 +75,7 @@ pub enum Writing {
 pub struct Picture<'a> {
     /// The view, file format and theme.
     pub wanted: Wanted,
-    /// The lanes of the diagram, as formatted by [`Lanes::write`](crate::scene::Lanes::write).
+    /// The lanes of the diagram, as formatted by [`Lanes::write`](scene::Lanes::write).
     pub lanes: &'a str,
     /// The title. Only its first line is used.
     pub title: &'a str,
@@ -89,8 +86,8 @@ pub struct Picture<'a> {
 /// A reply from the worker to the page.
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
 pub enum Reply<'a> {
-    /// The worker has started and has this build version.
-    Ready(&'a str),
+    /// The worker has started.
+    Ready,
     /// The request with this id succeeded, with this result.
     Done(u32, &'a str),
     /// The request with this id failed, with this error message.
@@ -127,6 +124,8 @@ enum ReplyKind {
 #[derive(Serialize, Deserialize)]
 struct SetLanguage {
     tag: String,
+    /// The files of the language. Their texts follow the header.
+    paths: Vec<String>,
 }
 
 impl<'a> WorkerRequest<'a> {
@@ -190,20 +189,27 @@ impl<'a> WorkerRequest<'a> {
     }
 }
 
-/// Encodes a request to switch to the current language.
+/// Encodes a request to switch to the current language. It includes the messages, because the worker has only the English ones.
 pub fn write_locale() -> String {
-    frame::write(&SetLanguage { tag: current_language().to_owned() }, &[])
+    let files = language_files().filter(|_| current_language() != ENGLISH);
+    let (paths, texts): (_, Vec<&str>) =
+        files.filter_map(|file| Some((file.path.to_owned(), file.peek()?))).unzip();
+    frame::write(&SetLanguage { tag: current_language().to_owned(), paths }, &texts)
 }
 
 /// Switches the language if the request came from [`write_locale`].
 pub fn apply_locale(request: &str) -> bool {
-    frame::parse(request).is_some_and(|(SetLanguage { tag }, _)| set_language(&tag))
+    let Some((SetLanguage { tag, paths }, texts)) = frame::parse(request) else { return false };
+    for (path, text) in paths.iter().zip(texts) {
+        content::supply(path, text);
+    }
+    set_language(&tag)
 }
 
 /// Encodes a reply.
 pub fn write_reply(reply: Reply<'_>) -> String {
     let (kind, text) = match reply {
-        Reply::Ready(build) => (ReplyKind::Ready, build),
+        Reply::Ready => (ReplyKind::Ready, ""),
         Reply::Done(id, text) => (ReplyKind::Done(id), text),
         Reply::Failed(id, text) => (ReplyKind::Failed(id), text),
         Reply::Progress(id, text) => (ReplyKind::Progress(id), text),
@@ -216,7 +222,7 @@ pub fn parse_reply(reply: &str) -> Option<Reply<'_>> {
     let (kind, texts) = frame::parse(reply)?;
     let text = texts.first()?;
     Some(match kind {
-        ReplyKind::Ready => Reply::Ready(text),
+        ReplyKind::Ready => Reply::Ready,
         ReplyKind::Done(id) => Reply::Done(id, text),
         ReplyKind::Failed(id) => Reply::Failed(id, text),
         ReplyKind::Progress(id) => Reply::Progress(id, text),

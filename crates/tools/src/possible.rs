@@ -1,10 +1,10 @@
 //! The search for the runs that a node cannot tell apart.
 
 use super::frame;
-use crate::check::possible::{Case, PossibleRuns, possible_runs};
-use crate::protocol::NodeId;
-use crate::share::{Run, RunError, parse_packed, write_packed};
-use crate::sim::{History, LocalHistory};
+use check::possible::{Case, PossibleRuns, possible_runs};
+use lesson::share::{Run, RunError, parse_packed, write_packed};
+use protocol::NodeId;
+use sim::{History, LocalHistory};
 
 /// The case of each run, and the position from which the run with a broken rule differs. That run comes last.
 type Head = (Vec<Case>, Option<usize>);
@@ -20,7 +20,7 @@ pub(super) fn answer(run: &Run, node: NodeId) -> Result<String, String> {
     Ok(frame::write(&head, &packed.iter().map(String::as_str).collect::<Vec<_>>()))
 }
 
-pub(crate) fn parse_reply(reply: &str) -> Option<PossibleRuns> {
+pub fn parse_reply(reply: &str) -> Option<PossibleRuns> {
     let ((cases, start), texts): (Head, _) = frame::parse(reply)?;
     let unpack = |text: &&str| parse_packed(text).ok()?.history().ok();
     let histories = texts.iter().map(unpack).collect::<Option<Vec<History>>>()?;

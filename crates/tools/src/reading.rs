@@ -1,6 +1,6 @@
 //! Parses imported files.
 
-use crate::share::{FileError, LinkError, Run, TraceError, parse_file, parse_itf, parse_link, repaired};
+use lesson::share::{FileError, LinkError, Run, TraceError, parse_file, parse_itf, parse_link, repaired};
 
 /// An error from importing a run.
 #[derive(Clone, Debug, PartialEq, thiserror::Error)]

@@ -1,7 +1,7 @@
 //! The progress and result of a search.
 
 use super::frame;
-use crate::check::{Coverage, Goal, Invariant, Limit, Outcome, SearchProgress};
+use check::{Coverage, Goal, Invariant, Limit, Outcome, SearchProgress};
 use serde::{Deserialize, Serialize};
 
 /// The status of a search.

@@ -2,13 +2,13 @@
 
 use super::common::words::{button, flag, leaf, localized, localized_attr};
 use super::panels::inspector::Inspector;
-use crate::app::{Actual, AppState, NodeViewAction, PossibleView};
-use crate::protocol::NodeId;
-use crate::scene::{BallotCell, Possibilities, RunPicture, View};
-use crate::text::say;
 use crate::ui::platform::dom::reveal_in_middle;
 use crate::ui::store::{Dispatch, OpenRun, StateProps, send, slot_attribute, use_dispatch};
+use app::{Actual, AppState, NodeViewAction, PossibleView};
+use protocol::NodeId;
+use scene::{BallotCell, Possibilities, RunPicture, View};
 use std::cmp::Ordering;
+use text::say;
 use yew::prelude::*;
 
 /// Renders what the node knows, and the way out of its view.

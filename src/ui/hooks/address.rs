@@ -1,15 +1,13 @@
 //! Keeps the URL and the application state synchronized.
 
 use super::focus::leave_field;
-use crate::app::{
-    AppState, LocaleSource, Navigation, PreferenceChange, Problem, Request, Route, WhatIfAction,
-};
-use crate::share::{language_of, repaired};
 use crate::ui::platform::{url, window};
 use crate::ui::store::Dispatch;
 use crate::ui::titles::HistoryEntry;
+use app::{AppState, LocaleSource, Navigation, PreferenceChange, Problem, Request, Route, WhatIfAction};
 use gloo_events::EventListener;
 use gloo_timers::callback::Timeout;
+use lesson::share::{language_of, repaired};
 use std::cell::RefCell;
 use std::rc::Rc;
 use yew::prelude::*;

@@ -1,10 +1,10 @@
 //! Connects a lecturer's page to the relay, and shares the class with the browser's other tabs and later visits.
 
 use super::saving::load_tab;
-use crate::app::{AppState, ClassAction, ClassVisit};
 use crate::ui::platform::storage::{self, scoped};
 use crate::ui::platform::{dom, network, saved, system, url, window};
 use crate::ui::store::Dispatch;
+use app::{AppState, ClassAction, ClassVisit};
 use gloo_events::EventListener;
 use gloo_timers::callback::Interval;
 use std::rc::Rc;

@@ -2,10 +2,10 @@
 //! with those regions, or opening another run, updates them at once.
 
 use super::focus::rescue;
-use crate::app::AppState;
 use crate::ui::components::companion::reveal_step;
 use crate::ui::platform::window;
 use crate::ui::store::Store;
+use app::AppState;
 use gloo_timers::callback::Timeout;
 use std::rc::Rc;
 use wasm_bindgen::JsCast;

@@ -1,15 +1,15 @@
 //! Moves the keyboard focus after navigation, or to the next similar element when the focused one disappears.
 
 use super::keys::target_of;
-use crate::app::{AppState, Page};
-use crate::scene::Target;
-use crate::sim::MsgId;
-use crate::text::say;
 use crate::ui::components::common::words::button;
 use crate::ui::platform::{dom, window};
 use crate::ui::store::target_attribute;
+use app::{AppState, Page};
 use gloo_events::EventListener;
+use scene::Target;
+use sim::MsgId;
 use std::cell::RefCell;
+use text::say;
 use wasm_bindgen::JsCast;
 use web_sys::{Element, FocusOptions, HtmlElement, HtmlInputElement};
 use yew::prelude::*;

@@ -1,16 +1,16 @@
 //! Handles keyboard input. All keys go through the command table, except those that scroll.
 
 use super::focus::focused_target;
-use crate::app::{
-    Jump, KeyPress, Playback, PresentationAction, Request, Simulation, ViewChange, hint_for, request_for,
-};
-use crate::protocol::is_letter_or_digit;
-use crate::scene::Target;
 use crate::ui::components::common::source_editor;
 use crate::ui::components::stage::menu::act_on_stage;
 use crate::ui::platform::{dom, system, window};
 use crate::ui::store::{Dispatch, Store, parse_target};
+use app::{
+    Jump, KeyPress, Playback, PresentationAction, Request, Simulation, ViewChange, hint_for, request_for,
+};
 use gloo_events::{EventListener, EventListenerOptions};
+use protocol::is_letter_or_digit;
+use scene::Target;
 use std::cell::RefCell;
 use std::rc::Rc;
 use wasm_bindgen::JsCast;

@@ -1,14 +1,14 @@
 //! Fetches our lectures, and the pictures of the user's own.
 
-use crate::app::AppState;
-use crate::app::lecture::LectureAction;
-use crate::lesson::is_lecture;
-use crate::lesson::pictures::names;
-use crate::protocol::Set;
 use crate::ui::components::common::stored_picture::StoredPicture;
 use crate::ui::platform::pictures::Limit;
 use crate::ui::platform::{network, pictures};
 use crate::ui::store::Dispatch;
+use app::AppState;
+use app::lecture::LectureAction;
+use lesson::is_lecture;
+use lesson::pictures::names;
+use protocol::Set;
 use yew::prelude::*;
 
 #[hook]

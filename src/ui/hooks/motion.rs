@@ -3,15 +3,15 @@
 //! The reducer is never delayed: keys, the transport and the live region always work on the actual state.
 
 use super::playback::use_rapid_steps;
-use crate::app::{AppState, commands};
-use crate::lesson::construction::Picture;
-use crate::protocol::saturating_u32;
-use crate::scene::{Flow, MotionPhase, PhaseKind, Transition};
-use crate::sim::MsgId;
 use crate::ui::platform::{document, window};
 use crate::ui::store::Store;
+use app::{AppState, commands};
 use gloo_events::{EventListener, EventListenerOptions};
 use gloo_timers::callback::Timeout;
+use lesson::construction::Picture;
+use protocol::saturating_u32;
+use scene::{Flow, MotionPhase, PhaseKind, Transition};
+use sim::MsgId;
 use std::cell::Cell;
 use std::rc::Rc;
 use wasm_bindgen::JsCast;
@@ -165,7 +165,7 @@ fn place(state: &AppState) -> impl PartialEq + use<> {
 fn can_animate(state: &AppState) -> bool {
     let has_stage = match state.beat() {
         Some(beat) => beat.picture != Picture::Diagram,
-        None => state.diagram_place() != crate::app::DiagramPlace::Alone,
+        None => state.diagram_place() != app::DiagramPlace::Alone,
     };
     has_stage
         && !state.progress.reads_tables

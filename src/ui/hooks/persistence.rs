@@ -2,10 +2,10 @@
 
 use super::focus;
 use super::saving::export_backup;
-use crate::app::{AppState, Work};
 use crate::ui::components::common::words::{button, leaf, localized};
 use crate::ui::platform::{storage, system, url};
 use crate::ui::store::Dispatch;
+use app::{AppState, Work};
 use yew::prelude::*;
 
 const WARNED_KEY: &str = "paxoscope.expiry-warning.1";

@@ -1,7 +1,7 @@
 //! The clock that plays a run.
 
-use crate::app::{AppState, Page, Playback};
 use crate::ui::store::Dispatch;
+use app::{AppState, Page, Playback};
 use gloo_timers::callback::Timeout;
 use yew::prelude::*;
 
@@ -34,7 +34,7 @@ pub fn use_clock(state: &AppState, dispatch: &Dispatch) {
 /// Whether this step followed the previous one too quickly to animate, as with a held key or fast playback. An
 /// animation that the next step interrupts is only a blur, and costs frames.
 #[hook]
-pub fn use_rapid_steps(cursor: Option<crate::sim::MomentId>) -> bool {
+pub fn use_rapid_steps(cursor: Option<sim::MomentId>) -> bool {
     const SOON_MS: f64 = 150.0;
     let last = use_mut_ref(|| (cursor, f64::NEG_INFINITY, false));
     let mut last = last.borrow_mut();

@@ -3,19 +3,19 @@
 //! Both receive a report after every step and send the same commands (`docs/reference/embedding.md`). The
 //! speaker's window must subscribe first. Only Paxoscope's own windows may send key presses.
 
-use crate::app::lecture::LectureKey;
-use crate::app::{AppState, Page, PresentationAction, PresentationView, PresenterReport, Request};
-use crate::protocol::saturating_u32;
-use crate::share::OWN;
-use crate::text::{current_language, direction, say};
-use crate::tools::drafts;
 use crate::ui::platform::{document, dom, saved, system, url, window, windows};
 use crate::ui::store::{Dispatch, Store};
+use app::lecture::LectureKey;
+use app::{AppState, Page, PresentationAction, PresentationView, PresenterReport, Request};
 use gloo_events::{EventListener, EventListenerOptions};
 use gloo_timers::callback::Timeout;
 use js_sys::{Array, Object, Reflect};
+use lesson::share::OWN;
+use protocol::saturating_u32;
 use std::cell::RefCell;
 use std::rc::Rc;
+use text::{current_language, direction, say};
+use tools::drafts;
 use wasm_bindgen::{JsCast, JsValue};
 use web_sys::{BroadcastChannel, KeyboardEvent, MessageEvent, Window};
 use yew::prelude::*;

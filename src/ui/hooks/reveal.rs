@@ -1,8 +1,8 @@
 //! On a phone the regions are stacked, so the page scrolls to whichever one the user needs next.
 
-use crate::app::{AppState, Focus, Request, VerdictsView};
 use crate::ui::platform::{dom, window};
 use crate::ui::store::{Dispatch, send};
+use app::{AppState, Focus, Request, VerdictsView};
 use gloo_timers::callback::Timeout;
 use web_sys::ScrollLogicalPosition;
 use yew::prelude::*;

@@ -1,17 +1,17 @@
 //! Saves every kind of work, follows other tabs, and warns if the browser refuses.
 
-use crate::app::{AppState, Transfer, Work};
-use crate::protocol::Set;
-use crate::protocol::saturating_u32;
-use crate::text::say;
 use crate::ui::components::common::stored_picture::use_stored_pictures;
 use crate::ui::components::common::words::{button, leaf, localized};
 use crate::ui::platform::{pictures, saved, storage, url, window};
 use crate::ui::store::{Dispatch, Store};
+use app::{AppState, Transfer, Work};
 use gloo_events::EventListener;
 use gloo_timers::callback::Timeout;
+use protocol::Set;
+use protocol::saturating_u32;
 use std::cell::RefCell;
 use std::rc::Rc;
+use text::say;
 use wasm_bindgen::JsCast;
 use web_sys::StorageEvent;
 use yew::prelude::*;

@@ -1,9 +1,9 @@
 //! Reports an element's size to the reducer.
 
-use crate::app::Request;
-use crate::scene::Size;
 use crate::ui::platform::geometry::{self, SizeWatch};
 use crate::ui::store::use_dispatch;
+use app::Request;
+use scene::Size;
 use web_sys::Element;
 use yew::prelude::*;
 

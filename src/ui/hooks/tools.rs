@@ -1,17 +1,17 @@
 //! Dispatches worker requests and delivers the resulting files. The page reports a failure and keeps running.
 
-use crate::app::{
-    AppState, CheckAction, ExportFormat, LabAction, MeasurementAction, NodeViewAction, Request, ToolsAction,
-    Transfer, WhatIfAction,
-};
-use crate::text::say;
-use crate::tools::Reply;
 use crate::ui::components::common::words::localized;
 use crate::ui::platform::files::{download_png, download_with_pictures};
 use crate::ui::platform::worker::{Requests, WorkerEvent, use_worker};
 use crate::ui::store::Dispatch;
+use app::{
+    AppState, CheckAction, ExportFormat, LabAction, MeasurementAction, NodeViewAction, Request, ToolsAction,
+    Transfer, WhatIfAction,
+};
 use gloo_timers::callback::Timeout;
 use std::rc::Rc;
+use text::say;
+use tools::Reply;
 use yew::prelude::*;
 
 /// Sends pending requests to the workers and downloads the finished files. Searches have their own worker, because they
@@ -52,7 +52,7 @@ pub fn use_tools(state: &AppState, dispatch: &Dispatch) {
             WorkerEvent::Reply(Reply::Failed(id, message)) => CheckAction::Refused(id, message.into()),
             WorkerEvent::Crashed(id) => CheckAction::Refused(id, say("problem-tools-lost", &[]).into()),
             WorkerEvent::Unavailable => CheckAction::Lost,
-            WorkerEvent::Reply(Reply::Ready(_)) => return,
+            WorkerEvent::Reply(Reply::Ready) => return,
         }));
     });
     let requests = Requests {
@@ -77,7 +77,7 @@ pub fn use_tools(state: &AppState, dispatch: &Dispatch) {
             }
             WorkerEvent::Reply(Reply::Failed(id, message)) => LabAction::Refused(id, message.into()),
             WorkerEvent::Crashed(id) => LabAction::Refused(id, say("problem-tools-lost", &[]).into()),
-            WorkerEvent::Reply(Reply::Ready(_)) | WorkerEvent::Unavailable => return,
+            WorkerEvent::Reply(Reply::Ready) | WorkerEvent::Unavailable => return,
         });
     });
     use_effect_with(queue.finished().last().map(|finished| finished.id), {
@@ -113,7 +113,7 @@ fn use_measurement_worker(state: &AppState, dispatch: &Dispatch) {
             }
             WorkerEvent::Reply(Reply::Failed(id, message)) => MeasurementAction::Failed(id, message.into()),
             WorkerEvent::Crashed(id) => MeasurementAction::Failed(id, say("problem-tools-lost", &[]).into()),
-            WorkerEvent::Reply(Reply::Ready(_)) | WorkerEvent::Unavailable => return,
+            WorkerEvent::Reply(Reply::Ready) | WorkerEvent::Unavailable => return,
         });
     });
 }
@@ -131,7 +131,7 @@ fn use_search_worker(request: Option<(u32, Rc<str>)>, generation: u32, dispatch:
             WorkerEvent::Reply(Reply::Done(id, report)) => answer(id, Ok(report.into())),
             WorkerEvent::Reply(Reply::Failed(id, message)) => answer(id, Err(message.into())),
             WorkerEvent::Crashed(id) => answer(id, Err(say("problem-tools-lost", &[]).into())),
-            WorkerEvent::Reply(Reply::Ready(_) | Reply::Progress(..)) | WorkerEvent::Unavailable => return,
+            WorkerEvent::Reply(Reply::Ready | Reply::Progress(..)) | WorkerEvent::Unavailable => return,
         });
     });
 }

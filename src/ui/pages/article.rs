@@ -1,16 +1,16 @@
 //! A lesson as an article: a note on the screen, or any lesson on paper.
 
-use crate::app::{LessonPage, Route};
-use crate::article::lesson::Article;
-use crate::share::{OWN, heading_of};
-use crate::text::current_language;
 use crate::ui::components::common::prose;
 use crate::ui::components::lesson::author::author_bar;
 use crate::ui::platform::document::site_catalogue;
 use crate::ui::platform::{dom, url, window};
 use crate::ui::store::{StateProps, use_dispatch};
+use app::article::lesson::Article;
+use app::{LessonPage, Route};
 use gloo_events::EventListener;
+use lesson::share::{OWN, heading_of};
 use std::rc::Rc;
+use text::current_language;
 use yew::prelude::*;
 
 #[component]

@@ -1,13 +1,13 @@
 //! Lists of lessons and of starting points.
 
-use crate::app::{Chapter, ListEntry, Progress, Reading, Section, StartGroup, StartKind};
-use crate::text::say;
 use crate::ui::components::common::words::{lang_attr, leaf, localized, localized_attr};
 use crate::ui::platform::document::site_catalogue;
+use app::{Chapter, ListEntry, Progress, Reading, Section, StartGroup, StartKind};
+use text::say;
 use yew::prelude::*;
 
 pub fn starting_points(progress: &Progress) -> Html {
-    let groups = site_catalogue().starting_points(progress);
+    let groups = progress.starting_points(site_catalogue());
     let group = |group: &StartGroup| html! { <div class="chapter">{ leaf("h2", "", &group.title) }{ entries(&group.starts) }</div> };
     html! {
         <>

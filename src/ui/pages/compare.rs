@@ -1,18 +1,18 @@
 //! Raft beside Multi-Paxos: both logs after each move of a script, and buttons for the student's own moves.
 
-use crate::app::{
-    ComparedProtocol, ComparedScript, Jump, Navigation, Playback, PresentationAction, PresentationState,
-    Route, SCRIPTS, Section, WhatIfAction,
-};
-use crate::protocol::{NodeId, NodeSet};
-use crate::scene::comparison::{Comparison, last_move_text, server_name};
-use crate::share::{Run, write_link};
-use crate::sim::side_by_side::{Move, SERVERS, Side};
-use crate::text::{Label as _, Terms, current_language, say};
 use crate::ui::components::common::icons::icon;
 use crate::ui::components::common::words::{flag, icon_button, localized, localized_attr};
 use crate::ui::components::companion::grid::static_grid;
 use crate::ui::store::{Dispatch, send, use_dispatch, use_language};
+use app::{
+    ComparedProtocol, ComparedScript, Jump, Navigation, Playback, PresentationAction, PresentationState,
+    Route, SCRIPTS, Section, WhatIfAction,
+};
+use lesson::share::{Run, write_link};
+use protocol::{NodeId, NodeSet};
+use scene::comparison::{Comparison, last_move_text, server_name};
+use sim::side_by_side::{Move, SERVERS, Side};
+use text::{Label as _, Terms, current_language, say};
 use yew::prelude::*;
 
 #[derive(PartialEq, Properties)]

@@ -2,22 +2,22 @@
 
 use super::catalogue::{entry, progress_words};
 use super::lectures;
-use crate::app::construction::{Places, StageView, beat_route};
-use crate::app::lecture::{Bookmark, LectureAction, LectureKey, LectureRoute};
-use crate::app::{AppState, LearnPart, ListEntry, Progress, Section};
-use crate::lesson::Deck;
-use crate::lesson::construction::Construction;
-use crate::protocol::saturating_u32;
-use crate::text::say;
 use crate::ui::components::common::words::{button, leaf, localized};
 use crate::ui::platform::document::site_catalogue;
 use crate::ui::store::{Dispatch, send};
+use app::construction::{Places, StageView, beat_route};
+use app::lecture::{Bookmark, LectureAction, LectureKey, LectureRoute};
+use app::{AppState, LearnPart, ListEntry, Progress, Section};
+use lesson::Deck;
+use lesson::construction::Construction;
+use protocol::saturating_u32;
+use text::say;
 use yew::prelude::*;
 
 /// Renders a link to each deck that the site offers.
 pub fn tiles(progress: &Progress) -> Option<Html> {
     let tile = |deck: &'static Deck| {
-        let read = site_catalogue().deck_progress(deck, progress);
+        let read = progress.deck_progress(site_catalogue(), deck);
         html! {
             <a class="tile" href={Section::Deck(deck).address()}>
                 { thumb(deck.key) }
@@ -80,7 +80,7 @@ pub fn page(dispatch: &Dispatch, state: &AppState, deck: &'static Deck) -> Html 
             </div>
             <section>
                 { leaf("h2", "", localized("nav-lessons")) }
-                { leaf("p", "quiet", progress_words(state.catalogue.deck_progress(deck, &state.progress))) }
+                { leaf("p", "quiet", progress_words(state.progress.deck_progress(state.catalogue, deck))) }
                 <div class="deck chapters">{ for StageView::all(&construction, state.catalogue, false).iter().enumerate().map(chapter) }</div>
             </section>
         </>

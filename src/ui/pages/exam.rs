@@ -4,15 +4,15 @@ use super::hand_in::{StudentForm, back};
 use super::learn::{Record, revisit, score_text};
 use super::problems::{log_table, vote_table};
 use super::section::link;
-use crate::app::{AppState, CourseAction, ExamProblem, Score, Scores, Section, exam};
-use crate::text::{current_language, say};
 use crate::ui::components::common::icons::icon;
 use crate::ui::components::common::words::{button, flag, leaf, localized};
 use crate::ui::components::lesson::task::review_button;
 use crate::ui::platform::document::site_catalogue;
 use crate::ui::platform::dom;
 use crate::ui::store::{Dispatch, send, use_dispatch, use_language};
+use app::{AppState, CourseAction, ExamProblem, Score, Scores, Section, exam};
 use std::rc::Rc;
+use text::{current_language, say};
 use yew::prelude::*;
 
 /// Renders the test with this seed. If each student has their own, it renders that one, or asks for their number.

@@ -1,16 +1,16 @@
 //! The glossary page, and links to it from the first mention of each term in lessons, rules and properties. Shared
 //! listeners show a definition on hover, focus or touch.
 
-use crate::app::{Route, Section};
-use crate::lesson::{Deck, decks};
-use crate::text::{Met, Piece, Term, mentions, terms};
 use crate::ui::components::common::node_names::with_node_names;
 use crate::ui::components::common::words::{flag, leaf, localized, nothing};
 use crate::ui::platform::beside::put_beside;
 use crate::ui::platform::{dom, window};
 use crate::ui::store::use_language;
+use app::{Route, Section};
 use gloo_events::{EventListener, EventListenerOptions};
+use lesson::{Deck, decks};
 use std::rc::Rc;
+use text::{Met, Piece, Term, mentions, terms};
 use wasm_bindgen::JsCast;
 use web_sys::{Element, KeyboardEvent, PointerEvent};
 use yew::prelude::*;

@@ -1,16 +1,16 @@
 //! The page that sums up a student's work and writes the hand-in file.
 
 use super::learn::{self, Record, score_text};
-use crate::app::homework::Student;
-use crate::app::{CourseAction, Route, Score, Scores, Section};
-use crate::lesson::Entry;
-use crate::protocol::saturating_u32;
-use crate::text::say;
 use crate::ui::components::common::words::{lang_attr, leaf, localized};
 use crate::ui::components::lesson::task::review_button;
 use crate::ui::hooks::saving::catch_up;
 use crate::ui::platform::document::site_catalogue;
 use crate::ui::store::{StateProps, use_dispatch, use_language};
+use app::homework::Student;
+use app::{CourseAction, Route, Score, Scores, Section};
+use lesson::Entry;
+use protocol::saturating_u32;
+use text::say;
 use web_sys::HtmlInputElement;
 use yew::prelude::*;
 

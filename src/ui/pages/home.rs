@@ -3,14 +3,14 @@
 use super::learn::{self, Record};
 use super::questions::{answer_link, search_box, search_results};
 use super::{deck, lectures};
-use crate::app::lecture::{Bookmark, LectureKey, LectureRoute};
-use crate::app::{AppState, AuthorAction, Section, Simulation, SyllabusView};
-use crate::lesson::construction::Construction;
-use crate::protocol::saturating_u32;
-use crate::text::say;
 use crate::ui::components::common::words::{button, leaf, localized, localized_attr};
 use crate::ui::components::stage::duel::LiveDuel;
 use crate::ui::store::{Dispatch, send};
+use app::lecture::{Bookmark, LectureKey, LectureRoute};
+use app::{AppState, AuthorAction, Section, Simulation, SyllabusView};
+use lesson::construction::Construction;
+use protocol::saturating_u32;
+use text::say;
 use yew::prelude::*;
 
 /// The slugs of the answers below the question box.
@@ -20,7 +20,7 @@ const FIRST_QUESTIONS: [&str; 4] =
 pub fn page(dispatch: &Dispatch, state: &AppState) -> Html {
     let catalogue = state.catalogue;
     let syllabus = catalogue.syllabus();
-    let course = catalogue.syllabus_view(&state.progress).filter(|course| !course.chapters.is_empty());
+    let course = state.progress.syllabus_view(catalogue).filter(|course| !course.chapters.is_empty());
     let title = syllabus.map_or_else(|| say("home-title", &[]), |syllabus| syllabus.title.clone());
     let lead = syllabus.map(|syllabus| syllabus.description.clone()).filter(|text| !text.is_empty());
     let results = state.search_results();
@@ -86,7 +86,7 @@ fn unfinished_work(dispatch: &Dispatch, state: &AppState) -> Option<Html> {
     let link = |href: String, label: String| html! { <a class="button line small" {href}>{ label }</a> };
     let resume = |title: &str| say("home-resume", &[("title", title.into())]);
     let lesson =
-        state.catalogue.resume(&state.progress).map(|(title, route)| link(route.to_string(), resume(title)));
+        state.progress.resume(state.catalogue).map(|(title, route)| link(route.to_string(), resume(title)));
     let places = state.construction_places();
     let construction = Construction::decks().filter(|deck| places.has(deck)).find_map(|deck| {
         Some(link(places.unfinished(&Construction::of(deck))?.route.to_string(), resume(deck.name())))

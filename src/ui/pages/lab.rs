@@ -1,10 +1,6 @@
 //! The lab's page: the student's code beside the stage, with the verdicts, the reference or the sandbox's views below.
 
 use super::run::{Beside, Controls};
-use crate::app::{LabAction, LabTab};
-use crate::protocol::script::LabStage;
-use crate::scene::Target;
-use crate::text::Met;
 use crate::ui::components::common::node_names::with_node_names;
 use crate::ui::components::common::slow_check::SlowCheckNotice;
 use crate::ui::components::common::words::{flag, localized, localized_attr, nothing};
@@ -20,6 +16,10 @@ use crate::ui::hooks::reveal::use_lab_reveal;
 use crate::ui::platform::dom;
 use crate::ui::store::{StateProps, send, use_dispatch};
 use crate::ui::titles::heading;
+use app::{LabAction, LabTab};
+use protocol::script::LabStage;
+use scene::Target;
+use text::Met;
 use yew::prelude::*;
 
 /// The width of the caption below the stage, in em.

@@ -2,20 +2,20 @@
 
 use super::catalogue::{chapter_list, progress_words, reading_keys};
 use super::{deck, home, section::link};
-use crate::app::lecture::LectureRoute;
-use crate::app::{
-    AppState, CoursePart, FIRST_LESSON, LabRecord, LearnPart, PathLesson, Progress, Reading, Route, Score,
-    Scores, Section, SyllabusView, stage_title,
-};
-use crate::lesson::{Entry, PracticeRole};
-use crate::protocol::script::LabStage;
-use crate::text::say;
 use crate::ui::components::common::icons::icon;
 use crate::ui::components::common::words::{flag, leaf, localized, localized_attr};
 use crate::ui::components::lesson::task::review_button;
 use crate::ui::components::shell::backup::backup_controls;
 use crate::ui::platform::document::site_catalogue;
 use crate::ui::store::Dispatch;
+use app::lecture::LectureRoute;
+use app::{
+    AppState, FIRST_LESSON, LabRecord, LearnPart, PathLesson, Progress, Reading, Route, Score, Scores,
+    Section, SyllabusView, stage_title,
+};
+use lesson::{CoursePart, Entry, PracticeRole};
+use protocol::script::LabStage;
+use text::say;
 use yew::prelude::*;
 
 pub const PRACTICE: Section = Section::Practice(PracticeRole::Acceptor, 1);
@@ -34,15 +34,15 @@ impl<'a> Record<'a> {
     }
 
     pub fn total(self) -> Score {
-        site_catalogue().learning_path(self.progress).iter().map(|lesson| lesson.score(self.scores)).sum()
+        self.progress.learning_path(site_catalogue()).iter().map(|lesson| lesson.score(self.scores)).sum()
     }
 }
 
 pub fn page(dispatch: &Dispatch, state: &AppState) -> Html {
     let catalogue = state.catalogue;
     let record = Record::of(state);
-    let own = catalogue.syllabus_view(record.progress).filter(|course| !course.chapters.is_empty());
-    let others = catalogue.other_lessons(record.progress);
+    let own = record.progress.syllabus_view(catalogue).filter(|course| !course.chapters.is_empty());
+    let others = record.progress.other_lessons(catalogue);
     let tour = |entry: Entry| html! { <a class="button line" href={Route::of_entry(entry, 0).to_string()}>{ entry.title }</a> };
     html! {
         <>
@@ -121,7 +121,7 @@ pub fn own_course(course: &SyllabusView, record: Record<'_>) -> Html {
 
 /// Renders the built-in course, if the site offers it.
 fn course(dispatch: &Dispatch, record: Record<'_>) -> Option<Html> {
-    let path = Some(site_catalogue().learning_path(record.progress)).filter(|path| !path.is_empty())?;
+    let path = Some(record.progress.learning_path(site_catalogue())).filter(|path| !path.is_empty())?;
     let scores = record.scores;
     // Counting a lesson's questions parses it, which a first visit does without.
     let score =
@@ -164,7 +164,7 @@ fn course(dispatch: &Dispatch, record: Record<'_>) -> Option<Html> {
 /// Whether the site sets the final test.
 pub fn has_test() -> bool {
     let catalogue = site_catalogue();
-    catalogue.has_personal_test() || !catalogue.learning_path(&Progress::default()).is_empty()
+    catalogue.has_personal_test() || !Progress::default().learning_path(catalogue).is_empty()
 }
 
 /// The result of the test that counts: the student's own, or else their best.
@@ -231,7 +231,7 @@ pub fn score_text(key: &str, score: Score) -> String {
 
 /// Renders the link to the first lesson that the student has not been through.
 fn start(record: Record<'_>) -> Html {
-    let path = site_catalogue().learning_path(record.progress);
+    let path = record.progress.learning_path(site_catalogue());
     let is_new = path.iter().all(|lesson| lesson.reading == Reading::New);
     html! {
         if let Some(next) = path.iter().find(|lesson| lesson.is_ahead(record.scores)) {
@@ -271,7 +271,7 @@ fn lesson(number: u32, lesson: &PathLesson, score: Score) -> Html {
 
 /// Renders the optional part, if the site offers it.
 pub(super) fn raft_lessons(record: Record<'_>, heading: &'static str) -> Html {
-    let path = site_catalogue().raft_path(record.progress);
+    let path = record.progress.raft_path(site_catalogue());
     let score = |listed: &PathLesson| {
         if listed.is_scored(record.scores) { listed.score(record.scores) } else { Score::default() }
     };

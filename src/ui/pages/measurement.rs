@@ -1,22 +1,18 @@
 //! A thousand timed runs: their curves, their figures, and the settings to compare.
 
-use crate::app::{
-    MeasurementAction, MeasurementPage, Measuring, PresentationAction, PresentationState, ViewChange,
-};
-use crate::picture::inline::InlineSvg;
-use crate::picture::number as px;
-use crate::scene::measurement::{
-    Chart, ChartPoint, Figure, Row, conditions, question, remarks, rows, time_text,
-};
-use crate::scene::{Point, Size};
-use crate::sim::{Distribution, Measurement};
-use crate::text::say;
 use crate::ui::components::common::icons::icon;
 use crate::ui::components::common::timing::TimingForm;
 use crate::ui::components::common::words::{button, flag, icon_button, localized, localized_attr};
 use crate::ui::hooks::size::use_size;
 use crate::ui::store::{Dispatch, send, slot_attribute, use_dispatch, use_language};
+use app::{MeasurementAction, MeasurementPage, Measuring, PresentationAction, PresentationState, ViewChange};
+use scene::measurement::{Chart, ChartPoint, Figure, Row, conditions, question, remarks, rows, time_text};
+use scene::picture::inline::InlineSvg;
+use scene::picture::number as px;
+use scene::{Point, Size};
+use sim::{Distribution, Measurement};
 use std::rc::Rc;
+use text::say;
 use web_sys::Element;
 use yew::prelude::*;
 

@@ -1,16 +1,16 @@
 //! "Play a role": a ballot as one node sees it, and then as it really was.
 
 use super::learn::{revisit, score_text};
-use crate::app::{CourseAction, Playback, Scores, Section};
-use crate::lesson::{BlindBallot, Exercise, Judgement, PracticeAnswer, PracticeRole};
-use crate::share::{Run, write_link};
-use crate::sim::{History, LocalHistory};
-use crate::text::{Terms, current_language, say};
 use crate::ui::components::common::words::{button, leaf, localized, localized_attr};
 use crate::ui::components::lesson::quiz;
 use crate::ui::components::stage::replay::Replay;
 use crate::ui::store::{send, use_dispatch, use_language};
+use app::{CourseAction, Playback, Scores, Section};
+use lesson::share::{Run, write_link};
+use lesson::{BlindBallot, Exercise, Judgement, PracticeAnswer, PracticeRole};
+use sim::{History, LocalHistory};
 use std::rc::Rc;
+use text::{Terms, current_language, say};
 use yew::prelude::*;
 
 #[derive(PartialEq, Properties)]

@@ -1,12 +1,12 @@
 //! A printable sheet of "Can this state happen?" problems. The answer key prints on a page of its own if it is open.
 
-use crate::app::Section;
-use crate::check::{LogTable, VoteTable, log_problems, problem_sheet};
-use crate::scene::{ReachView, reach_view};
-use crate::text::{node_label, say};
 use crate::ui::components::common::words::{button, localized};
 use crate::ui::platform::{url, window};
 use crate::ui::store::use_language;
+use app::Section;
+use check::{LogTable, VoteTable, log_problems, problem_sheet};
+use scene::{ReachView, reach_view};
+use text::{node_label, say};
 use yew::prelude::*;
 
 #[derive(PartialEq, Properties)]

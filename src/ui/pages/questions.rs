@@ -1,10 +1,6 @@
 //! The question box, the list of common questions, and the page of an answer.
 
 use super::catalogue::entry;
-use crate::app::{AppState, ListEntry, Navigation, Route, Section, ViewChange};
-use crate::lesson::Answer;
-use crate::scene::unsafe_rules;
-use crate::text::{Met, current_language, say};
 use crate::ui::components::common::node_names::{Cast, with_node_names};
 use crate::ui::components::common::words::{button, leaf, localized, localized_attr};
 use crate::ui::components::stage::replay::Replay;
@@ -12,8 +8,12 @@ use crate::ui::pages::glossary::marked;
 use crate::ui::platform::document::{has_articles, prefers_reduced_motion, site_catalogue};
 use crate::ui::platform::{system, url, window};
 use crate::ui::store::{Dispatch, use_language};
+use app::{AppState, ListEntry, Navigation, Route, Section, ViewChange};
 use gloo_timers::callback::Timeout;
+use lesson::Answer;
+use scene::unsafe_rules;
 use std::rc::Rc;
+use text::{Met, current_language, say};
 use web_sys::HtmlInputElement;
 use yew::prelude::*;
 
@@ -24,7 +24,7 @@ pub fn search_box(dispatch: &Dispatch, query: &str, results: Option<&[ListEntry]
         typing.dispatch(ViewChange::Search(event.target_unchecked_into::<HtmlInputElement>().value()));
     };
     // The first search builds the index. That can happen before the visitor has begun to type.
-    let onfocus = |_| _ = Timeout::new(0, || drop(site_catalogue().search(""))).forget();
+    let onfocus = |_| _ = Timeout::new(0, || drop(app::search(site_catalogue(), ""))).forget();
     let first = results.and_then(|results| Some(results.first()?.route.clone()));
     let opening = dispatch.clone();
     let onsubmit = move |event: SubmitEvent| {
@@ -157,5 +157,5 @@ fn CopyLink(CopyLinkProps { path }: &CopyLinkProps) -> Html {
 /// The address of the answer's static page. Only a published site has those.
 fn static_page(answer: &Answer) -> Option<String> {
     let is_offered = site_catalogue().answers().any(|offered| offered == answer);
-    (is_offered && has_articles()).then(|| crate::article::answer::path(answer, "html"))
+    (is_offered && has_articles()).then(|| app::article::answer::path(answer, "html"))
 }

@@ -2,19 +2,19 @@
 
 use super::raft;
 use super::section::link;
-use crate::app::{Navigation, Route, Section};
-use crate::check::LogTable;
-use crate::check::typed_table::fields::{as_votes, is_one_inspected_log, plain};
-use crate::check::typed_table::pairs::has_pairs;
-use crate::check::typed_table::{Layout, without_label};
-use crate::protocol::synod::Config;
-use crate::scene::{ReachView, reach_view};
-use crate::share::{Run, write_link};
-use crate::text::{Terms, current_language, node_label};
 use crate::ui::components::common::words::{flag, localized};
 use crate::ui::components::stage::replay::Replay;
 use crate::ui::store::{use_dispatch, use_language};
+use app::{Navigation, Route, Section};
+use check::LogTable;
+use check::typed_table::fields::{as_votes, is_one_inspected_log, plain};
+use check::typed_table::pairs::has_pairs;
+use check::typed_table::{Layout, without_label};
+use lesson::share::{Run, write_link};
+use protocol::synod::Config;
+use scene::{ReachView, reach_view};
 use std::rc::Rc;
+use text::{Terms, current_language, node_label};
 use wasm_bindgen::JsCast as _;
 use web_sys::{ClipboardEvent, HtmlInputElement};
 use yew::prelude::*;

@@ -1,8 +1,5 @@
 //! The page of a lesson or the sandbox. It shows the stage, one companion view and the narration, or the full workbench.
 
-use crate::app::{AppState, DiagramPlace, Exhibit, Page, ViewChange};
-use crate::share::OWN;
-use crate::text::Met;
 use crate::ui::components::common::icons::icon;
 use crate::ui::components::common::words::{flag, icon_button, leaf, localized_attr, nothing};
 use crate::ui::components::companion::Companion;
@@ -23,6 +20,9 @@ use crate::ui::hooks::deferred::RunProps;
 use crate::ui::hooks::motion::Motion;
 use crate::ui::store::{OpenRun, StateProps, send, use_dispatch};
 use crate::ui::titles::heading;
+use app::{AppState, DiagramPlace, Exhibit, Page, ViewChange};
+use lesson::share::OWN;
+use text::Met;
 use yew::prelude::*;
 
 #[component]

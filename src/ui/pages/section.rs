@@ -9,10 +9,10 @@ use super::{
     questions::{self, AnswerPage},
     reach::{ReachPage, TableKind},
 };
-use crate::app::Section;
 use crate::ui::components::shell::rules;
 use crate::ui::platform::dom;
 use crate::ui::store::{StateProps, use_dispatch};
+use app::Section;
 use web_sys::ScrollLogicalPosition;
 use yew::prelude::*;
 

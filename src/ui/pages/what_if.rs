@@ -1,11 +1,6 @@
 //! *What if…*: the changes to choose from, and then the run beside its replay.
 
 use super::presentation::blank_screen;
-use crate::app::{WhatIfAction, WhatIfView};
-use crate::protocol::saturating_u32;
-use crate::scene::causes::Why;
-use crate::scene::what_if::{Answer, OptionRow, Past, Side, Topic, Verdict};
-use crate::text::say;
 use crate::ui::components::common::icons::icon;
 use crate::ui::components::common::node_names::with_node_names;
 use crate::ui::components::common::slow_check::SlowCheckNotice;
@@ -14,6 +9,11 @@ use crate::ui::components::companion::grid::static_grid;
 use crate::ui::components::diagram::{DiagramView, Reach, Sight};
 use crate::ui::platform::{dom, system, url};
 use crate::ui::store::{Dispatch, send, use_dispatch};
+use app::{WhatIfAction, WhatIfView};
+use protocol::saturating_u32;
+use scene::causes::Why;
+use scene::what_if::{Answer, OptionRow, Past, Side, Topic, Verdict};
+use text::say;
 use yew::prelude::*;
 
 #[derive(PartialEq, Properties)]

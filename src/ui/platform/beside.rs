@@ -1,9 +1,9 @@
 //! Positions menus, tour hints and glossary definitions beside an element. It only sets styles and triggers no render.
 
 use super::{dom, geometry};
-use crate::picture::number as px;
-use crate::scene::stage::popover::{Axis, Obstacle, next_to};
-use crate::scene::{Rect, Size};
+use scene::picture::number as px;
+use scene::stage::popover::{Axis, Obstacle, next_to};
+use scene::{Rect, Size};
 use web_sys::Element;
 
 /// The selectors of the elements that a note should not cover.

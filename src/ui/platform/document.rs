@@ -1,9 +1,9 @@
 //! The document's root element, and the user's system preferences.
 
 use super::window;
-use crate::app::Theme;
-use crate::lesson::Catalogue;
-use crate::text::{current_language, direction};
+use app::Theme;
+use lesson::Catalogue;
+use text::{current_language, direction};
 
 thread_local! {
     static CATALOGUE: Catalogue = {

@@ -86,3 +86,8 @@ pub fn reset_selects(selector: &str) {
 pub fn report_initial_scroll() {
     web_sys::Event::new("initialscroll").and_then(|event| super::window().dispatch_event(&event)).ok();
 }
+
+/// Dispatches an event with this name at the window.
+pub fn send_to_window(name: &str) {
+    let _ = web_sys::Event::new(name).map(|event| super::window().dispatch_event(&event));
+}

@@ -1,12 +1,12 @@
 //! Downloads files.
 
 use super::{pictures, window};
-use crate::app::{Problem, ViewChange, picture_places};
-use crate::lesson::is_lecture;
-use crate::protocol::saturating_u32;
-use crate::text::say;
 use crate::ui::store::Dispatch;
+use app::{Problem, ViewChange, picture_places};
 use js_sys::{Array, Function};
+use lesson::is_lecture;
+use protocol::saturating_u32;
+use text::say;
 use wasm_bindgen::prelude::Closure;
 use wasm_bindgen::{JsCast, JsValue};
 use wasm_bindgen_futures::spawn_local;

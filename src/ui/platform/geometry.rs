@@ -1,7 +1,7 @@
 //! The sizes and positions of elements.
 
 use super::window;
-use crate::scene::{Rect, Size};
+use scene::{Rect, Size};
 use wasm_bindgen::prelude::*;
 use web_sys::{Element, ResizeObserver, ResizeObserverEntry};
 

@@ -4,6 +4,7 @@
 pub mod beside;
 pub mod document;
 pub mod dom;
+pub mod downloads;
 pub mod dropped;
 pub mod files;
 pub mod geometry;
@@ -18,6 +19,7 @@ pub mod system;
 pub mod url;
 pub mod windows;
 pub mod worker;
+pub mod worker_module;
 
 pub fn window() -> web_sys::Window {
     web_sys::window().expect("a page has a window")

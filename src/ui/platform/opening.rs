@@ -2,14 +2,14 @@
 
 use super::dropped::{self, Dropped, ENTRIES_MAX};
 use super::pictures::{self, Limit, bytes_of, size_of};
-use crate::app::lecture::{LectureAction, LectureFile, NewPicture};
-use crate::app::{Backup, Problem, Transfer, UnpackError, Unpacker, ViewChange, foreign_format};
-use crate::lesson::is_lecture;
-use crate::lesson::lecture::addresses::matching_files;
-use crate::protocol::saturating_u32;
-use crate::share::{FILE_MAX, peek_text};
-use crate::text::say;
 use crate::ui::store::Dispatch;
+use app::lecture::{LectureAction, LectureFile, NewPicture};
+use app::{Backup, Problem, Transfer, UnpackError, Unpacker, ViewChange, foreign_format};
+use lesson::is_lecture;
+use lesson::lecture::addresses::matching_files;
+use lesson::share::{FILE_MAX, peek_text};
+use protocol::saturating_u32;
+use text::say;
 use wasm_bindgen_futures::spawn_local;
 use web_sys::{File, FileSystemEntry};
 

@@ -2,7 +2,6 @@
 
 use super::window;
 use gloo_events::EventListener;
-use wasm_bindgen::JsValue;
 
 #[derive(Clone, Copy, PartialEq, strum::EnumString)]
 #[strum(serialize_all = "lowercase")]
@@ -21,10 +20,4 @@ pub fn status() -> Option<Status> {
 /// Calls `on_change` whenever the status may have changed.
 pub fn watch(on_change: impl Fn() + 'static) -> EventListener {
     EventListener::new(&window(), "optimizedbuild", move |_| on_change())
-}
-
-/// The message that starts a worker on the optimized module, once that is ready.
-pub fn worker_start() -> Option<JsValue> {
-    let message = js_sys::Reflect::get(&window(), &"optimizedModule".into()).ok();
-    message.filter(JsValue::is_array)
 }

@@ -2,19 +2,19 @@
 
 use super::document::site_catalogue;
 use super::{picture_database, storage, window};
-use crate::app::lecture::NewPicture;
-use crate::app::{Work, picture_places};
-use crate::lesson::is_lecture;
-use crate::lesson::lecture::addresses::{redirected, refers_to};
-use crate::lesson::pictures::{TOTAL_MAX, data_address, media_type, name_of, type_of_file};
-use crate::protocol::saturating_u32;
-use crate::share::FILE_MAX;
-use crate::text::{Arg, say};
+use app::lecture::NewPicture;
+use app::{Work, picture_places};
 use gloo_events::EventListener;
 use js_sys::{Array, Uint8Array};
+use lesson::is_lecture;
+use lesson::lecture::addresses::{redirected, refers_to};
+use lesson::pictures::{TOTAL_MAX, data_address, media_type, name_of, type_of_file};
+use lesson::share::FILE_MAX;
+use protocol::saturating_u32;
 use std::cell::{Cell, RefCell};
 use std::collections::BTreeMap;
 use std::rc::Rc;
+use text::{Arg, say};
 use wasm_bindgen::JsCast;
 use wasm_bindgen_futures::JsFuture;
 use web_sys::{Blob, BlobPropertyBag, Event, File, HtmlImageElement, Response, Url};

@@ -2,8 +2,8 @@
 
 use super::storage::{self, scoped};
 use super::window;
-use crate::app::{Progress, Stored, Work};
-use crate::protocol::Map;
+use app::{Progress, Stored, Work};
+use protocol::Map;
 use std::cell::RefCell;
 use std::rc::Rc;
 

@@ -3,8 +3,8 @@
 
 use super::url::{is_file, is_framed};
 use super::window;
-use crate::app::{Work, storage_scope};
 use crate::ui::platform::document::site_catalogue;
+use app::{Work, storage_scope};
 use web_sys::Storage;
 
 thread_local! {

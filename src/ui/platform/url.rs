@@ -1,8 +1,8 @@
 //! The page's URL and the browser's history.
 
 use super::window;
-use crate::app::{Section, is_same_place};
-use crate::share::unwrapped;
+use app::{Section, is_same_place};
+use lesson::share::unwrapped;
 use wasm_bindgen::JsValue;
 
 /// Returns the URL fragment.

@@ -1,24 +1,21 @@
-//! Sends pending requests to a Web Worker, which starts on first use. Without a worker they run on the page's thread, a
-//! search in slices of 8 ms.
+//! Sends pending requests to a Web Worker, which starts on first use, once its module has arrived. If no worker can start,
+//! that module runs on the page's thread.
 //!
 //! A search has its own worker, so that cancelling it, or finishing a large one, frees its memory. If a worker crashes,
 //! the page reports it and keeps the run.
 
-use super::optimized_build;
-use crate::tools::{Reply, parse_reply, write_locale};
-use crate::worker::Runner;
+use super::downloads;
+use super::worker_module::{Runner, WorkerModule};
+use app::Download;
 use gloo_events::EventListener;
-use std::cell::{Cell, RefCell};
+use std::cell::{Cell, OnceCell, RefCell};
 use std::rc::{Rc, Weak};
+use text::current_language;
+use tools::{Reply, parse_reply, write_locale};
 use wasm_bindgen::prelude::*;
+use wasm_bindgen_futures::spawn_local;
 use web_sys::{MessageEvent, Worker};
 use yew::prelude::*;
-
-#[wasm_bindgen]
-extern "C" {
-    #[wasm_bindgen(thread_local_v2, js_namespace = ["import", "meta"], js_name = url)]
-    static BINDINGS_URL: JsValue;
-}
 
 /// The work that the application is waiting for.
 pub struct Requests {
@@ -56,44 +53,59 @@ pub struct WorkerHandle {
     state: RefCell<State>,
     on_event: Box<dyn Fn(WorkerEvent<'_>)>,
     is_out_of_stack: Cell<bool>,
+    _download_listener: EventListener,
 }
 
 #[derive(Default)]
 struct State {
-    backend: Option<Backend>,
-    /// Whether the worker has started. It would lose messages sent earlier.
+    backend: Option<(Backend, Rc<WorkerModule>)>,
+    /// Whether the backend has started. It would lose messages sent earlier.
     is_ready: bool,
+    /// The language that the backend has been given.
+    language: Option<&'static str>,
+    on_main_thread: bool,
     queue: Vec<Rc<str>>,
     last_id: u32,
 }
 
 enum Backend {
-    Worker { worker: Worker, runs_own_module: bool, _listeners: [EventListener; 2] },
-    MainThread(Rc<Runner>),
+    Worker {
+        worker: Worker,
+        _listeners: [EventListener; 2],
+    },
+    /// The runner is set once the module has been instantiated.
+    MainThread(Rc<OnceCell<Runner>>),
 }
 
 impl Backend {
-    /// Whether an optimized module has arrived since the worker started.
-    fn has_faster_successor(&self) -> bool {
-        matches!(self, Backend::Worker { runs_own_module: true, .. })
-            && optimized_build::worker_start().is_some()
+    /// Returns false if the request has crashed the module.
+    fn send(&self, request: &str) -> bool {
+        match self {
+            Backend::Worker { worker, .. } => worker.post_message(&request.into()).is_ok(),
+            Backend::MainThread(runner) => runner.get().is_some_and(|runner| runner.handle(request).is_ok()),
+        }
     }
 }
 
 impl Drop for Backend {
     fn drop(&mut self) {
-        if let Backend::Worker { worker, .. } = self {
-            worker.terminate();
+        match self {
+            Backend::Worker { worker, .. } => worker.terminate(),
+            Backend::MainThread(runner) => drop(runner.get().map(Runner::free)),
         }
     }
 }
 
 impl WorkerHandle {
     pub fn new(on_event: impl Fn(WorkerEvent<'_>) + 'static) -> Rc<Self> {
-        Rc::new(WorkerHandle {
-            state: RefCell::default(),
-            on_event: Box::new(on_event),
-            is_out_of_stack: Cell::default(),
+        Rc::new_cyclic(|handle: &Weak<Self>| {
+            let handle = handle.clone();
+            WorkerHandle {
+                state: RefCell::default(),
+                on_event: Box::new(on_event),
+                is_out_of_stack: Cell::default(),
+                _download_listener: downloads::watch(move || handle.upgrade().iter().for_each(Self::proceed)),
+            }
         })
     }
 
@@ -111,31 +123,45 @@ impl WorkerHandle {
     pub fn submit(self: &Rc<Self>, requests: Requests) {
         let mut state = self.state.borrow_mut();
         let is_busy = requests.pending.iter().any(|(id, _)| *id <= state.last_id);
-        if !is_busy && state.backend.as_ref().is_some_and(Backend::has_faster_successor) {
+        // `cargo xtask serve` may have built a faster module.
+        let is_outdated =
+            |(_, own): &(_, _)| downloads::worker().is_some_and(|latest| !Rc::ptr_eq(own, &latest));
+        if !is_busy && state.backend.as_ref().is_some_and(is_outdated) {
             *state = State { last_id: state.last_id, ..State::default() };
         }
+        state.on_main_thread |= requests.on_main_thread;
         for (id, request) in requests.pending {
             if id > state.last_id {
                 state.queue.push(request);
                 state.last_id = id;
             }
         }
-        if state.queue.is_empty() {
-            return;
+        if !state.queue.is_empty() && downloads::worker().is_none() {
+            downloads::need(&Download::Worker);
         }
-        if state.backend.is_none() {
-            state.backend = if requests.on_main_thread { Some(self.main_thread()) } else { self.spawn() };
-        }
-        let has_backend = state.backend.is_some();
         drop(state);
-        if has_backend { self.flush() } else { self.fail() }
+        self.proceed();
     }
 
-    fn spawn(self: &Rc<Self>) -> Option<Backend> {
+    /// Starts a backend for the queued requests, or sends them to it.
+    fn proceed(self: &Rc<Self>) {
+        let mut state = self.state.borrow_mut();
+        let Some(module) = downloads::worker().filter(|_| !state.queue.is_empty()) else { return };
+        if state.backend.is_none() {
+            let backend =
+                if state.on_main_thread { Some(self.main_thread(&module)) } else { self.spawn(&module) };
+            state.backend = backend.map(|backend| (backend, module));
+        }
+        let is_well = state.backend.is_some() && state.flush();
+        drop(state);
+        if !is_well {
+            self.fail();
+        }
+    }
+
+    fn spawn(self: &Rc<Self>, module: &WorkerModule) -> Option<Backend> {
         let worker = Worker::new("worker.js").ok()?;
-        let own = BINDINGS_URL.with(|url| js_sys::Array::of2(url, &wasm_bindgen::module()));
-        let optimized = optimized_build::worker_start();
-        worker.post_message(optimized.as_ref().unwrap_or(&own)).ok()?;
+        worker.post_message(&module.start_message()).ok()?;
         let on_message = self.callback(|handle, event: &Event| {
             handle.receive(&event.unchecked_ref::<MessageEvent>().data().as_string().unwrap_or_default());
         });
@@ -148,12 +174,31 @@ impl WorkerHandle {
             EventListener::new(&worker, "message", on_message),
             EventListener::new(&worker, "error", on_error),
         ];
-        Some(Backend::Worker { worker, runs_own_module: optimized.is_none(), _listeners: listeners })
+        Some(Backend::Worker { worker, _listeners: listeners })
     }
 
-    fn main_thread(self: &Rc<Self>) -> Backend {
-        const SLICE_MS: f64 = 8.0;
-        Backend::MainThread(Runner::new(SLICE_MS, self.callback(|handle, reply| handle.receive(reply))))
+    fn main_thread(self: &Rc<Self>, module: &Rc<WorkerModule>) -> Backend {
+        let slot = Rc::new(OnceCell::new());
+        let (handle, own_slot) = (Rc::downgrade(self), Rc::downgrade(&slot));
+        let send = Closure::<dyn Fn(String)>::new(move |reply: String| {
+            let (handle, own_slot) = (handle.clone(), own_slot.clone());
+            // Like a worker's, the reply comes after the request has returned, and only while this is the backend.
+            spawn_local(async move {
+                if let Some((handle, _)) = handle.upgrade().zip(own_slot.upgrade()) {
+                    handle.receive(&reply);
+                }
+            });
+        });
+        let (module, own_slot) = (Rc::clone(module), Rc::downgrade(&slot));
+        let fail = self.callback(|handle, ()| handle.fail());
+        spawn_local(async move {
+            match (module.run_here(&send.into_js_value()).await, own_slot.upgrade()) {
+                (Ok(runner), Some(slot)) => drop(slot.set(runner)),
+                (Err(_), Some(_)) => fail(&()),
+                (_, None) => {}
+            }
+        });
+        Backend::MainThread(slot)
     }
 
     /// Returns a callback that does not keep the handle alive.
@@ -166,37 +211,35 @@ impl WorkerHandle {
         }
     }
 
-    fn flush(&self) {
-        let State { backend, is_ready, queue, .. } = &mut *self.state.borrow_mut();
-        match backend {
-            Some(Backend::Worker { worker, .. }) if *is_ready => {
-                for request in [write_locale().into()].into_iter().chain(queue.drain(..)) {
-                    worker.post_message(&JsValue::from_str(&request)).expect("a string can be posted");
-                }
-            }
-            Some(Backend::MainThread(runner)) => queue.drain(..).for_each(|request| runner.handle(&request)),
-            Some(Backend::Worker { .. }) | None => {}
-        }
-    }
-
-    fn receive(&self, text: &str) {
+    fn receive(self: &Rc<Self>, text: &str) {
         match parse_reply(text).expect("the worker is from the same sources") {
-            Reply::Ready(_) => {
+            Reply::Ready => {
                 self.state.borrow_mut().is_ready = true;
-                self.flush();
+                self.proceed();
             }
             reply => (self.on_event)(WorkerEvent::Reply(reply)),
         }
     }
 
     fn fail(self: &Rc<Self>) {
-        if self.state.borrow().is_ready {
-            (self.on_event)(WorkerEvent::Crashed(self.state.take().last_id));
+        let state = self.state.take();
+        if state.is_ready || state.on_main_thread {
+            (self.on_event)(WorkerEvent::Crashed(state.last_id));
         } else {
-            self.state.borrow_mut().backend = Some(self.main_thread());
+            self.state.replace(State { backend: None, on_main_thread: true, ..state });
+            self.proceed();
             (self.on_event)(WorkerEvent::Unavailable);
-            self.flush();
         }
+    }
+}
+
+impl State {
+    /// Sends the queue if the backend is ready. Returns false if that has crashed it.
+    fn flush(&mut self) -> bool {
+        let Some((backend, _)) = self.backend.as_ref().filter(|_| self.is_ready) else { return true };
+        let is_new_language = self.language.replace(current_language()) != Some(current_language());
+        let locale = is_new_language.then(|| write_locale().into());
+        locale.into_iter().chain(self.queue.drain(..)).all(|request| backend.send(&request))
     }
 }
 

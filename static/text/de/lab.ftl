@@ -23,7 +23,6 @@ lab-borrowed = Dieser Code stammt aus einem Link oder einer Datei. Dein eigener 
 lab-keep = Als meinen Code übernehmen
 lab-open-own = Meinen Code öffnen
 lab-not-a-lesson = Ein Lauf mit eigenem Code lässt sich nicht als Lektion aufzeichnen. Teile ihn als Link oder Datei.
-lab-pending = Das Labor wird noch gebaut. Es öffnet sich hier in zwei bis drei Minuten von selbst.
 lab-below = Referenz, Lauf und Urteile
 lab-tab-reference = Referenz
 lab-tab-run = Ballots und Diagramm

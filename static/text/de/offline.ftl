@@ -10,3 +10,9 @@ offline-update = Eine neue Version ist da. Dein Lauf bleibt beim Aktualisieren e
 offline-update-now = Aktualisieren
 offline-update-later = Später
 offline-failed = Paxoscope konnte nicht für die Offline-Nutzung gespeichert werden. Prüfe Verbindung und freien Speicher.
+
+download-pending = Wird geladen…
+download-unbuilt = Das Labor, die Prüfungen und die Exporte werden noch gebaut. In ein bis zwei Minuten geht es von selbst weiter.
+download-failed = Ein Teil der Seite wurde nicht geladen. Prüfe deine Verbindung. Deine Arbeit ist unverändert.
+download-replaced = Paxoscope wurde aktualisiert, seit du es geöffnet hast. Lade die Seite neu, um weiterzumachen; deine Arbeit bleibt erhalten.
+download-reload = Neu laden

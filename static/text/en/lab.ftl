@@ -23,7 +23,6 @@ lab-borrowed = This code came from a link or a file. Your own code is unchanged.
 lab-keep = Use as my code
 lab-open-own = Open my code
 lab-not-a-lesson = A run of your own code cannot be recorded as a lesson. Share it as a link or a run file.
-lab-pending = The lab is still being built. It opens here by itself in two or three minutes.
 lab-below = Reference, run and verdicts
 lab-tab-reference = Reference
 lab-tab-run = Ballots and diagram

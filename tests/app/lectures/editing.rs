@@ -3,8 +3,8 @@
 use super::*;
 use crate::common::fault_profile::Rng;
 use crate::common::seeds;
-use paxoscope::app::lecture::{Clip, LectureChecker, NewItem};
-use paxoscope::app::{AuthorAction, Playback};
+use app::lecture::{Clip, LectureChecker, NewItem};
+use app::{AuthorAction, Playback};
 use paxoscope::lesson::Catalogue;
 
 #[test]

@@ -1,7 +1,7 @@
 //! Faulty lectures.
 
 use super::*;
-use paxoscope::app::lecture::LectureChecker;
+use app::lecture::LectureChecker;
 
 #[test]
 fn error_names_its_line_and_the_rest_still_presents() {

@@ -4,8 +4,8 @@ use super::own_material::picture;
 use super::*;
 use crate::common::seeds;
 use crate::common::student::in_course;
-use paxoscope::app::lecture::LectureFile;
-use paxoscope::app::{TimeTab, Unpacker, foreign_format, picture_places};
+use app::lecture::LectureFile;
+use app::{TimeTab, Unpacker, foreign_format, picture_places};
 use paxoscope::lesson::pictures::{Pictures, data_address, name_of, names};
 use paxoscope::lesson::{CourseFile, Destination, Syllabus};
 use proptest::prelude::*;
@@ -79,7 +79,7 @@ fn import_is_not_called_a_success_if_the_storage_refuses_it() {
     let mut state = at("#/");
     state.handle(Transfer::Import(backup(&outlined(WEEK)).into()));
     assert!(state.notice.as_deref().is_some_and(|notice| notice.starts_with("Imported")));
-    state.handle(Transfer::StorageRefused(vec![paxoscope::app::Work::Lectures]));
+    state.handle(Transfer::StorageRefused(vec![app::Work::Lectures]));
     assert_eq!(state.notice.as_deref(), None);
     assert!(state.problem.is_some_and(|problem| problem.words().contains("Keep the file")));
 }
@@ -113,7 +113,7 @@ fn dropped_picture_fills_the_places_that_name_its_file() {
         .replace("Slide1.png", &pictures[0].name)
         .replace("img/my%20fig.png", &pictures[1].name);
     assert_eq!((source(&state), &state.problem), (lecture(&filled), &None));
-    state.handle(paxoscope::app::Playback::Undo);
+    state.handle(app::Playback::Undo);
     assert_eq!(source(&state), lecture(body));
 }
 
@@ -124,7 +124,7 @@ fn picture_that_is_dropped_on_its_slide_appears_there() {
     state.handle(LectureAction::AddPictures(vec![picture("a.png")], Vec::new()));
     assert!(state.address().ends_with("/2/0"));
     assert_eq!(backup(&state).matches("## B").count(), 1);
-    let paxoscope::app::Page::Lesson(page) = &state.page else { panic!("a slide is a lesson") };
+    let app::Page::Lesson(page) = &state.page else { panic!("a slide is a lesson") };
     assert!(format!("{:?}", page.played.lesson.parts).contains(&picture("a.png").name));
 }
 

@@ -13,10 +13,8 @@ mod storage;
 
 use crate::common::source::repository;
 use crate::common::student::at;
-use paxoscope::app::lecture::{Field, LectureAction, LectureEdit};
-use paxoscope::app::{
-    AppState, KeyPress, Navigation, PresentationAction, PresenterReport, Transfer, request_for,
-};
+use app::lecture::{Field, LectureAction, LectureEdit};
+use app::{AppState, KeyPress, Navigation, PresentationAction, PresenterReport, Transfer, request_for};
 
 /// A file of format version 1, with every kind of item.
 const WEEK: &str = include_str!("../../compat/lecture.md");

@@ -1,7 +1,7 @@
 //! A lecturer's pictures, captions and notes.
 
 use super::*;
-use paxoscope::app::lecture::NewPicture;
+use app::lecture::NewPicture;
 use paxoscope::lesson::pictures::{data_address, name_of, names, unbundle};
 use paxoscope::share::write_own_link;
 

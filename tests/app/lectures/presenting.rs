@@ -3,7 +3,7 @@
 use super::*;
 use crate::common::fault_profile::Rng;
 use crate::common::seeds;
-use paxoscope::app::{WhatIfAction, commands};
+use app::{WhatIfAction, commands};
 use paxoscope::scene::what_if::Change;
 
 const TITLES: [&str; 7] =
@@ -92,7 +92,7 @@ fn live_sandbox_keeps_its_run_across_slides_and_a_reload() {
         press(&mut state, key);
     }
     let mut asking = state.clone();
-    asking.handle(paxoscope::app::WhatIfAction::Open);
+    asking.handle(app::WhatIfAction::Open);
     for state in [reloaded(&asking), reloaded(&reloaded(&state)), state] {
         assert_eq!(state.session().expect("a run").history.position(), 2);
     }
@@ -104,7 +104,7 @@ fn reload_during_playback_keeps_the_live_run() {
     for key in ["1", "1"] {
         press(&mut state, key);
     }
-    state.handle(paxoscope::app::Playback::Play);
+    state.handle(app::Playback::Play);
     let session = state.session().expect("a run");
     assert!(session.is_playing && session.history.position() >= 2);
     assert_eq!(reloaded(&state).session().expect("a run").history.position(), session.history.position());
@@ -199,7 +199,7 @@ fn page_down_reaches_the_end_after_any_keys() {
 
 #[test]
 fn live_duel_keeps_its_buttons_beside_the_algorithm() {
-    use paxoscope::app::{Exhibit, LayoutChange};
+    use app::{Exhibit, LayoutChange};
     let mut state = at("#/lecture/paxos/29/0");
     super::fetch(&mut state);
     state.handle(PresentationAction::Stay);

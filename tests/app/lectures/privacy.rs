@@ -2,9 +2,9 @@
 
 use super::{lecture, outlined, presented, report};
 use crate::common::student::at;
-use paxoscope::app::{AppState, AuthorAction, Navigation, Progress};
+use app::{AppState, AuthorAction, Navigation, Progress};
 use paxoscope::lesson::public::SpeakerNotes;
-use paxoscope::lesson::{BUILT_IN, parse, run};
+use paxoscope::lesson::{lesson_sources, parse, run};
 use paxoscope::share::{parse_own_link, public_source, write_own_link};
 
 const LESSON: &str = "---\ntitle: T\n# SECRET\nproposers: A wants #1\nacceptors: x y z\n---\n## P\n\n<!-- SECRET -->\n\n\
@@ -61,7 +61,7 @@ fn link_of_a_lesson_has_the_notes_only_on_request() {
 
 #[test]
 fn public_lessons_play_like_the_originals_and_do_not_change_again() {
-    for (slug, source) in BUILT_IN.iter().step_by(4) {
+    for (slug, source) in lesson_sources().iter().step_by(4) {
         let public = public_source(source, SpeakerNotes::Omitted);
         let [original, copy] = [source, &*public].map(|text| parse(slug, text).unwrap());
         assert_eq!(run(&copy).unwrap().stops, run(&original).unwrap().stops, "{slug}");

@@ -1,8 +1,8 @@
 //! The lectures in `static/lectures/`.
 
 use super::*;
-use paxoscope::app::lecture::{LectureChecker, READY_LECTURES};
-use paxoscope::app::{LocaleSource, PreferenceChange, Route};
+use app::lecture::{LectureChecker, READY_LECTURES};
+use app::{LocaleSource, PreferenceChange, Route};
 use paxoscope::check::{Bounds, Finder, Goal, Outcome};
 use paxoscope::lesson::references;
 use paxoscope::sim::World;
@@ -154,7 +154,7 @@ fn every_exercise_has_a_shortest_solution() {
 
 #[test]
 fn lecture_may_name_a_part_by_its_released_title() {
-    let mut checker = paxoscope::app::lecture::LectureChecker::new(None);
+    let mut checker = app::lecture::LectureChecker::new(None);
     let mut check = |slug: &str, part: &str| {
         checker.check(&format!(
             "---\npaxoscope-lecture: 1\ntitle: T\n---\n## A\n```show\nlesson: {slug}\nfrom: {part}\nto: {part}\n```\n"
@@ -175,7 +175,7 @@ fn introduction_takes_thirty_minutes_in_both_languages() {
         ("en", include_str!("../../../static/lectures/paxos-in-30-minutes.en.md")),
         ("de", include_str!("../../../static/lectures/paxos-in-30-minutes.de.md")),
     ] {
-        let check = || paxoscope::app::lecture::LectureChecker::new(None).check(source);
+        let check = || app::lecture::LectureChecker::new(None).check(source);
         let length = paxoscope::text::in_language(language, check).expect("a valid lecture");
         assert!(length.contains("30 "), "{length}");
     }

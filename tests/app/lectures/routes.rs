@@ -1,7 +1,7 @@
 //! Items that state their numbers, and the route that skips the optional ones.
 
 use super::*;
-use paxoscope::app::lecture::LectureChecker;
+use app::lecture::LectureChecker;
 use paxoscope::lesson::warnings;
 
 const ITEMS: &str =

@@ -2,7 +2,7 @@
 
 use super::*;
 use crate::common::student::{backup, hear};
-use paxoscope::app::{Playback, Stored, Work};
+use app::{Playback, Stored, Work};
 use std::rc::Rc;
 
 /// Stores a tab's changes, which it has made to `base`, and lets it hear the result.

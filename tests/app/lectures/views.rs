@@ -2,8 +2,8 @@
 
 use super::*;
 use crate::common::lessons::played;
-use paxoscope::app::lecture::LectureChecker;
-use paxoscope::app::{DiagramPlace, Exhibit, Page, Simulation, WhatIfAction};
+use app::lecture::LectureChecker;
+use app::{DiagramPlace, Exhibit, Page, Simulation, WhatIfAction};
 
 fn shown(settings: &[&str]) -> AppState {
     let items: Vec<String> = settings.iter().map(|show| format!("## Item\n```show\n{show}\n```\n")).collect();
@@ -23,7 +23,7 @@ fn proof_of_multi_paxos_takes_a_slot_and_lets_the_lecturer_choose_another() {
     let mut state = shown(&["lesson: multi-paxos-recovery\nview: proof\nslot: 3"]);
     assert!(report(&state).story.starts_with("Slot 3 is one instance"), "{}", report(&state).story);
     press(&mut state, "PageDown");
-    state.handle(paxoscope::app::LayoutChange::OpenSlot(Some(1)));
+    state.handle(app::LayoutChange::OpenSlot(Some(1)));
     assert!(report(&state).story.starts_with("Slot 1 is one instance"), "{}", report(&state).story);
     let wrong = lecture("## A\n```show\nlesson: multi-paxos-recovery\nslot: 2\n```\n");
     assert!(

@@ -3,9 +3,9 @@
 use super::{Monkey, key_press};
 use crate::common::source::repository;
 use crate::common::student::{Student, act};
-use paxoscope::app::LayoutChange;
-use paxoscope::app::lecture::{Clip, LectureAction, LectureDialog, LectureEdit, NewItem};
-use paxoscope::app::{
+use app::LayoutChange;
+use app::lecture::{Clip, LectureAction, LectureDialog, LectureEdit, NewItem};
+use app::{
     AuthorAction, CheckAction, ClassAction, ClassVisit, ClockAction, CourseAction, EditorAction,
     LocaleSource, MeasurementAction, Navigation, NodeViewAction, Playback, PreferenceChange,
     PresentationAction, Quiz, Request, RunsAction, Simulation, TaskAction, ViewChange, request_for,
@@ -55,8 +55,7 @@ impl Monkey {
         paxoscope::text::set_language("en");
         let mut monkey = Monkey::new(seed);
         if seed.is_multiple_of(2) {
-            let mut visit = ClassVisit::default();
-            visit.key = Some("key".to_owned());
+            let visit = ClassVisit { key: Some("key".to_owned()), ..ClassVisit::default() };
             monkey.state.handle(ClassAction::Start(visit));
         } else {
             let lesson = monkey.pick(LESSONS).expect("a lesson");

@@ -2,7 +2,7 @@
 
 use crate::common::fault_profile::Rng;
 use crate::common::seeds;
-use paxoscope::app::{
+use app::{
     AppState, CHALLENGES, CheckAction, KeyPress, LabAction, Navigation, Playback, PresenterReport, Progress,
     Request, Route, Transfer, ViewChange, WhatIfAction, WhatIfView, commands,
 };
@@ -12,8 +12,8 @@ use paxoscope::protocol::Setup;
 use paxoscope::protocol::script::LabStage;
 use paxoscope::scene::what_if::Topic;
 use paxoscope::scene::{Target, safety, table};
-use paxoscope::tools::{Begun, Job, Reply, begin, parse_reply};
 use std::rc::Rc;
+use tools::{Begun, Job, Reply, begin, parse_reply};
 
 mod features;
 mod modes;
@@ -66,7 +66,7 @@ impl Monkey {
             }
             _ => {
                 let chord = self.pick(commands().iter().flat_map(|command| command.keys))?;
-                paxoscope::app::request_for(&self.state, &key_press(chord), None)
+                app::request_for(&self.state, &key_press(chord), None)
             }
         }
     }

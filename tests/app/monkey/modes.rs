@@ -2,7 +2,7 @@
 
 use super::Monkey;
 use crate::common::seeds;
-use paxoscope::app::{
+use app::{
     AppState, DialogKind, Mode, Navigation, Page, PresentationAction, PresenterReport, Request, ViewChange,
     WhatIfAction,
 };
@@ -125,7 +125,7 @@ fn votes(state: &AppState) -> u64 {
 }
 
 pub(super) fn points(state: &AppState) -> usize {
-    let path = Catalogue::default().learning_path(&state.progress);
+    let path = state.progress.learning_path(Catalogue::default());
     path.iter().map(|lesson| lesson.score(state.scores()).passed as usize).sum::<usize>()
         + state.progress.solved.iter().count()
 }

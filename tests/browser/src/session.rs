@@ -120,14 +120,25 @@ impl Session {
 
     /// Loads `url` from scratch and waits until the page has rendered its route.
     pub async fn open(&self, url: &str) -> Result<()> {
+        self.open_until_live(url).await?;
+        self.wait_for_downloads().await
+    }
+
+    /// Waits until the live page has downloaded its other parts.
+    pub async fn wait_for_downloads(&self) -> Result<()> {
+        self.wait_until("'downloaded' in document.documentElement.dataset").await?;
+        self.settle().await
+    }
+
+    /// Like [`Session::open`], but the page may still be downloading its other parts.
+    pub async fn open_until_live(&self, url: &str) -> Result<()> {
         // Changing only the hash would not reload the page.
         let current = self.client.current_url().await?;
         if current[..Position::AfterQuery] == Url::parse(url)?[..Position::AfterQuery] {
             self.client.goto("about:blank").await?;
         }
         self.client.goto(url).await.with_context(|| format!("cannot load {url}"))?;
-        self.wait_until("document.querySelector('main')").await.context("the page does not start")?;
-        self.settle().await
+        self.wait_until("document.querySelector('main')").await.context("the page does not start")
     }
 
     /// Reloads any document and waits for its load event. The driver's own command bypasses the service worker in Firefox.
@@ -139,8 +150,7 @@ impl Session {
     /// Reloads the page and waits until it is live.
     pub async fn reload(&self) -> Result<()> {
         self.reload_document().await?;
-        self.wait_until("document.querySelector('main')").await?;
-        self.settle().await
+        self.wait_for_downloads().await
     }
 
     /// Makes the server's page open with the full workbench.

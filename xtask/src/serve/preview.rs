@@ -1,24 +1,24 @@
 //! Keeps the served page up to date. The quick build is served at once, and the optimized one follows in the background.
 //!
-//! In a fresh clone, a starter page without the lab comes before both.
+//! The first page opens before its worker is built.
 
 use anyhow::Result;
-use paxoscope_site::build::{Module, Profile};
+use paxoscope_site::OptimizedBuild;
+use paxoscope_site::build::{Module, Profile, Program, bind_both};
 use paxoscope_site::serve::Server;
-use paxoscope_site::{OptimizedBuild, Site};
 use std::sync::Arc;
 use std::sync::mpsc::{self, Receiver, Sender};
-use std::{env, iter, mem, thread};
+use std::{iter, mem, thread};
 use xtask::compile;
 use xtask::process::Priority;
-use xtask::serve_options::{Builds, HAS_STARTER};
+use xtask::serve_options::Builds;
 use xtask::workspace::Workspace;
 
 enum Event {
     SourcesChanged,
-    StarterShown,
+    FirstPageShown,
     /// The background build has ended.
-    Optimized(Result<Module>),
+    Optimized(Result<[Module; 2]>),
 }
 
 #[derive(Clone, Copy, PartialEq)]
@@ -34,11 +34,13 @@ pub struct Preview {
     server: Arc<Server>,
     builds: Builds,
     events: Sender<Event>,
-    /// The module that is served first.
-    module: Module,
-    /// The starter page's files, or none.
-    starter: Site,
-    optimized: OptimizedBuild<Module>,
+    /// The modules that are served first.
+    page: Module,
+    worker: Option<Module>,
+    /// Whether open pages reload for another worker. They do not for the first one.
+    is_edited: bool,
+    /// The page and the worker.
+    optimized: OptimizedBuild<[Module; 2]>,
     background: BackgroundBuild,
 }
 
@@ -46,27 +48,25 @@ impl Preview {
     /// Builds and shows the page. Returns the function to call when a source file changes.
     pub fn start(workspace: Workspace, server: Arc<Server>, builds: Builds) -> Result<impl Fn()> {
         println!("Preparing the page. That takes seconds, or a few minutes if much of it must be compiled.");
-        let has_starter = env::var_os(HAS_STARTER).is_some();
-        let profile = if has_starter { Profile::Starter } else { builds.first_profile() };
-        let module = build_module(&workspace, profile, Priority::Foreground)?;
+        let profile = builds.first_profile();
+        let folder = compile::modules(&workspace, profile, builds.first_programs(), Priority::Foreground)?;
+        let page = Module::bind(&folder, Program::Page, profile)?;
+        let worker = (builds == Builds::Optimized).then(|| Module::bind(&folder, Program::Worker, profile));
         let (events, inbox) = mpsc::channel();
         let mut preview = Preview {
             workspace,
             server,
             builds,
             events: events.clone(),
-            module,
-            starter: Site::default(),
+            page,
+            worker: worker.transpose()?,
+            is_edited: false,
             optimized: initial_status(builds),
             background: BackgroundBuild::Idle,
         };
-        if has_starter {
-            preview.starter = preview.module.site(&preview.workspace.root)?;
-            preview.server.show(preview.starter.clone().into_starter()?)?;
-            events.send(Event::StarterShown).ok();
-        } else {
-            preview.show()?;
-            preview.optimize_if_needed();
+        preview.show()?;
+        if preview.worker.is_none() {
+            events.send(Event::FirstPageShown).ok();
         }
         thread::spawn(move || preview.run(&inbox));
         Ok(move || drop(events.send(Event::SourcesChanged)))
@@ -86,7 +86,7 @@ impl Preview {
     fn handle(&mut self, event: Event) {
         let result = match event {
             Event::SourcesChanged => self.rebuild(),
-            Event::StarterShown => self.add_lab(),
+            Event::FirstPageShown => self.add_worker(),
             Event::Optimized(result) => self.finish_optimizing(result),
         };
         match result {
@@ -95,13 +95,11 @@ impl Preview {
         }
     }
 
-    fn add_lab(&mut self) -> Result<()> {
-        println!(
-            "Adding the lab in the background, which takes two or three minutes. Everything else works."
-        );
-        self.module = build_module(&self.workspace, Profile::Quick, Priority::Background)?;
+    fn add_worker(&mut self) -> Result<()> {
+        println!("Building the worker in the background. The lab, the checks and the exports wait for it.");
+        self.worker = Some(build_quick(&self.workspace, Program::Worker, Priority::Background)?);
         self.show()?;
-        println!("The lab is ready.");
+        println!("The worker is ready.");
         Ok(())
     }
 
@@ -109,10 +107,19 @@ impl Preview {
         if self.background == BackgroundBuild::Running {
             self.background = BackgroundBuild::Outdated;
         }
-        let module = build_module(&self.workspace, self.builds.first_profile(), Priority::Foreground)?;
-        // Editing a style sheet or a script leaves both modules valid.
-        if module != self.module || matches!(self.optimized, OptimizedBuild::Unavailable) {
-            self.module = module;
+        let [page, worker] = match self.builds {
+            Builds::Optimized => build_optimized(&self.workspace, Priority::Foreground)?,
+            Builds::Quick | Builds::QuickThenOptimized => {
+                let build = |program| build_quick(&self.workspace, program, Priority::Foreground);
+                [build(Program::Page)?, build(Program::Worker)?]
+            }
+        };
+        self.is_edited = true;
+        // Editing a style sheet, a script or a lesson's text leaves the modules valid.
+        let is_unchanged = page == self.page && self.worker.as_ref() == Some(&worker);
+        if !is_unchanged || matches!(self.optimized, OptimizedBuild::Unavailable) {
+            self.page = page;
+            self.worker = Some(worker);
             self.optimized = initial_status(self.builds);
         }
         self.show()?;
@@ -132,20 +139,20 @@ impl Preview {
         let workspace = self.workspace.clone();
         let events = self.events.clone();
         thread::spawn(move || {
-            let result = build_module(&workspace, Profile::Web, Priority::Background);
+            let result = build_optimized(&workspace, Priority::Background);
             events.send(Event::Optimized(result)).ok();
         });
     }
 
-    fn finish_optimizing(&mut self, result: Result<Module>) -> Result<()> {
+    fn finish_optimizing(&mut self, result: Result<[Module; 2]>) -> Result<()> {
         // A page and its workers must come from the same sources. The next build is instant if the change did not matter.
         if mem::replace(&mut self.background, BackgroundBuild::Idle) == BackgroundBuild::Outdated {
             return Ok(());
         }
         self.optimized = match result {
-            Ok(module) => {
+            Ok(modules) => {
                 println!("The optimized page is ready. New checks use it, without a reload.");
-                OptimizedBuild::Ready(module)
+                OptimizedBuild::Ready(modules)
             }
             Err(error) => {
                 eprintln!("warning: the optimized build failed, so checks stay slow: {error:#}");
@@ -157,23 +164,36 @@ impl Preview {
 
     fn show(&self) -> Result<()> {
         let root = &self.workspace.root;
-        let page = self.module.site(root)?;
+        let page = self.page.site(root)?;
+        let site = match &self.worker {
+            None => page.with_live_reload()?,
+            Some(worker) if self.is_edited => page.with_worker(worker)?.with_live_reload()?,
+            Some(worker) => page.with_live_reload()?.with_worker(worker)?,
+        };
         if self.builds == Builds::Optimized {
-            return self.server.show(page.with_live_reload()?);
+            return self.server.show(site);
         }
         let optimized = match &self.optimized {
             OptimizedBuild::Pending => OptimizedBuild::Pending,
-            OptimizedBuild::Ready(module) => OptimizedBuild::Ready(module.site(root)?),
+            OptimizedBuild::Ready([page, worker]) => {
+                OptimizedBuild::Ready(page.site(root)?.with_worker(worker)?)
+            }
             OptimizedBuild::Unavailable => OptimizedBuild::Unavailable,
         };
-        self.server.show(page.with_optimized_build(optimized)?.succeeding(self.starter.clone()))
+        self.server.show(site.with_optimized_build(optimized)?)
     }
 }
 
-fn initial_status(builds: Builds) -> OptimizedBuild<Module> {
+fn initial_status(builds: Builds) -> OptimizedBuild<[Module; 2]> {
     if builds == Builds::QuickThenOptimized { OptimizedBuild::Pending } else { OptimizedBuild::Unavailable }
 }
 
-fn build_module(workspace: &Workspace, profile: Profile, priority: Priority) -> Result<Module> {
-    Module::bind(&compile::page(workspace, profile, priority)?, profile)
+/// The programs are compiled one by one, because Cargo would compile the page again with the worker's feature.
+fn build_quick(workspace: &Workspace, program: Program, priority: Priority) -> Result<Module> {
+    let folder = compile::modules(workspace, Profile::Quick, &[program], priority)?;
+    Module::bind(&folder, program, Profile::Quick)
+}
+
+fn build_optimized(workspace: &Workspace, priority: Priority) -> Result<[Module; 2]> {
+    bind_both(&compile::modules(workspace, Profile::Web, &Program::BOTH, priority)?, Profile::Web)
 }

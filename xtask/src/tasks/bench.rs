@@ -79,7 +79,8 @@ pub fn run(workspace: &Workspace, options: &Bench) -> Result<()> {
 
 fn page_size(page: &Path) -> Result<()> {
     let site = paxoscope_site::Site::read(page)?;
-    println!("{} bytes gzipped", site.gzipped_size());
+    println!("{} bytes gzipped until a lesson is live", crate::page::first_visit_size(&site));
+    println!("{} bytes gzipped in all", site.gzipped_size());
     Ok(())
 }
 

@@ -6,8 +6,8 @@ use crate::compile;
 use crate::process::{Priority, run};
 use crate::workspace::Workspace;
 use anyhow::{Result, bail};
-use paxoscope_site::Site;
-use paxoscope_site::build::{Module, Profile};
+use paxoscope_site::build::{Profile, Program, assemble};
+use paxoscope_site::{LICENSES, Site};
 use std::path::{Path, PathBuf};
 use std::process::{Command, Stdio};
 
@@ -28,8 +28,35 @@ pub fn dist(workspace: &Workspace, options: &Dist) -> Result<()> {
 }
 
 pub fn build(workspace: &Workspace, profile: Profile, priority: Priority) -> Result<Site> {
-    let compiled = compile::page(workspace, profile, priority)?;
-    Module::bind(&compiled, profile)?.site(&workspace.root)
+    assemble(&workspace.root, &compile::modules(workspace, profile, &Program::BOTH, priority)?, profile)
+}
+
+/// The gzipped size of what a first visit to an English lesson downloads until it is live, at most.
+pub fn first_visit_size(page: &Site) -> usize {
+    /// The starts of the names of the files that only the editor, the speaker's window, a lecture or an installation needs.
+    const ON_DEMAND: [&str; 9] = [
+        "editor",
+        "lesson-syntax",
+        "rhai-syntax",
+        "codemirror",
+        "speaker",
+        "lectures/",
+        "offline",
+        "questions/",
+        LICENSES,
+    ];
+    let size_of = |is_meant: &dyn Fn(&str) -> bool| {
+        page.files().filter(|(name, _)| is_meant(name)).collect::<Site>().gzipped_size()
+    };
+    let packs = page.packs();
+    let is_later = |name: &str| {
+        let is_on_demand = ON_DEMAND.iter().any(|start| name.starts_with(start));
+        is_on_demand || packs.contains_key(name) || page.worker_files().any(|file| file == name)
+    };
+    let lesson_packs =
+        packs.iter().filter(|(_, paths)| paths[0].as_str().is_some_and(|it| it.starts_with("lessons/")));
+    let largest_pack = lesson_packs.map(|(pack, _)| size_of(&|name| name == pack)).max();
+    size_of(&|name| !is_later(name)) + largest_pack.unwrap_or_default()
 }
 
 /// Builds the page for tests, screenshots and benchmarks, and returns its folder.

@@ -10,7 +10,7 @@ pub(super) const PLACEHOLDER: &str = r#"<div class="reading placeholder" role="m
 pub(super) const TAG: &str = "<meta name=\"articles\" />\n";
 
 impl Site {
-    /// Replaces the reading edition with one from `paxoscope::article::Edition`. Each article is a path and a document.
+    /// Replaces the reading edition with one from `app::article::Edition`. Each article is a path and a document.
     pub fn with_articles(
         self,
         home: &str,

@@ -87,7 +87,9 @@ mod tests {
     const HOSTILE: &str = r#"</title></script></head><link rel="stylesheet" href="x"> http-equiv & Co"#;
 
     fn course(title: &str, picture: &[u8]) -> Result<Site> {
-        let page = include_str!("../../../../index.html").lines().filter(|line| !line.contains("<link"));
+        let page = include_str!("../../../../index.html")
+            .lines()
+            .filter(|line| !line.contains("<link") && !line.contains(crate::WORKER_TAG));
         let page = page.collect::<Vec<_>>().join("\n");
         let mut site = Site::from_iter([(INDEX, page.as_bytes()), (MANIFEST, b"{}")]);
         for name in PACKED.into_iter().chain([OLD_BROWSERS, "start.js", "crash.js", crate::LICENSES]) {

@@ -5,7 +5,7 @@ use super::course::{COURSE_TAG, PICTURE_PREFIX};
 use super::earlier_build::in_the_way;
 use super::folder::write;
 use super::gzip;
-use crate::{INDEX, LICENSES, SINGLE_FILE, Site, attribute};
+use crate::{INDEX, LICENSES, PACKS_TAG, SINGLE_FILE, Site, attribute};
 use anyhow::{Result, ensure};
 use base64::prelude::{BASE64_STANDARD, Engine as _};
 use std::fmt::Write as _;
@@ -57,6 +57,8 @@ impl Site {
         packed.extend(
             self.files().filter(|(name, _)| name.starts_with(LECTURES)).map(|(name, _)| (name, name)),
         );
+        let packs = self.packs();
+        packed.extend(packs.keys().map(String::as_str).chain(self.worker_files()).map(|name| (name, name)));
         let mut page = String::new();
         let index = self.text(INDEX)?.replacen(TAG, "", 1);
         for line in index.lines().filter(|line| !line.contains(PLACEHOLDER)) {
@@ -74,6 +76,7 @@ impl Site {
                 _ if line.trim_start().starts_with(COURSE_TAG) => {
                     writeln!(page, "{}", self.inline(line, PICTURE_PREFIX))?;
                 }
+                _ if line.contains(PACKS_TAG) => writeln!(page, "{line}")?,
                 _ if attribute(line, "src") == Some(OLD_BROWSERS) => {
                     writeln!(page, "<script>{}</script>", self.text(OLD_BROWSERS)?)?;
                 }

@@ -1,4 +1,4 @@
-//! The JSON that the relay exchanges with the lecturer's page (`src/app/class/wire.rs`) and with phones
+//! The JSON that the relay exchanges with the lecturer's page (`crates/app/src/class/wire.rs`) and with phones
 //! (`static/class/phone.js`).
 
 use axum::http::StatusCode;

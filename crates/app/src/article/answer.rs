@@ -2,19 +2,19 @@
 
 use super::contents::file_name;
 use super::html::{Element, element, link};
-use crate::app::{Route, Section};
-use crate::lesson::{Answer, Catalogue};
-use crate::picture::inline::InlineSvg;
-use crate::picture::{self, Form, Motif, STAGE_SIZE, Subject, Theme, Wanted};
-use crate::scene::Lanes;
-use crate::sim::History;
-use crate::text::{Terms, current_language, say};
+use crate::{Route, Section};
+use lesson::{Answer, Catalogue};
+use scene::Lanes;
+use scene::picture::inline::InlineSvg;
+use scene::picture::{self, Form, Motif, STAGE_SIZE, Subject, Theme, Wanted};
+use sim::History;
+use text::{Terms, current_language, say};
 
 /// The folder of these pages within a site.
 pub(super) const FOLDER: &str = "questions/";
 
 /// The path of an answer's page or picture in the current language.
-pub(crate) fn path(answer: &Answer, extension: &str) -> String {
+pub fn path(answer: &Answer, extension: &str) -> String {
     let page = file_name(answer.slug, current_language());
     [FOLDER, page.trim_end_matches("html"), extension].concat()
 }

@@ -1,11 +1,11 @@
 //! The parts of a construction's slide that the page and the printer share.
 
 use super::html::{Element, element};
-use crate::app::construction::{ChoiceView, RecapRow, RuleMark, RuleView};
-use crate::text::say;
+use crate::construction::{ChoiceView, RecapRow, RuleMark, RuleView};
+use text::say;
 
 /// Renders *the protocol so far*.
-pub(crate) fn protocol(rules: &[RuleView]) -> Element {
+pub fn protocol(rules: &[RuleView]) -> Element {
     let group = |rules: &[RuleView]| {
         let is_tried = rules[0].mark == Some(RuleMark::Tried);
         let role = if is_tried { say("beat-tried", &[]) } else { rules[0].role.to_owned() };
@@ -26,7 +26,7 @@ fn rule(rule: &RuleView) -> Element {
 }
 
 /// Renders the failures of a construction, each with the rule that it has forced.
-pub(crate) fn recap(rows: &[RecapRow]) -> Element {
+pub fn recap(rows: &[RecapRow]) -> Element {
     let heading = |key| element("th").attribute("scope", "col").child(say(key, &[]));
     let headings = ["recap-problem", "recap-repair", "recap-property"].map(heading);
     let row = |row: &RecapRow| {

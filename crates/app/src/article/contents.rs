@@ -2,9 +2,9 @@
 
 use super::html::{Element, element, link};
 use super::lesson::route;
-use crate::app::{Progress, Section};
-use crate::lesson::{Answer, Catalogue, Entry, decks};
-use crate::text::{ENGLISH, current_language, say};
+use crate::{Progress, Section};
+use lesson::{Answer, Catalogue, Entry, decks};
+use text::{ENGLISH, current_language, say};
 
 /// The folder of the articles within a site.
 pub(super) const FOLDER: &str = "read/";
@@ -60,11 +60,11 @@ struct Group {
 fn groups(catalogue: Catalogue) -> Vec<Group> {
     let progress = Progress::default();
     let mut groups = Vec::new();
-    for chapter in catalogue.syllabus_view(&progress).into_iter().flat_map(|view| view.chapters) {
+    for chapter in progress.syllabus_view(catalogue).into_iter().flat_map(|view| view.chapters) {
         let entries = chapter.lessons.iter().filter_map(|lesson| catalogue.find(lesson.route.slug()?));
         groups.push(Group { title: chapter.title.to_owned(), entries: entries.collect() });
     }
-    let path: Vec<Entry> = catalogue.learning_path(&progress).iter().map(|lesson| lesson.entry).collect();
+    let path: Vec<Entry> = progress.learning_path(catalogue).iter().map(|lesson| lesson.entry).collect();
     groups.push(Group { title: say("learn-title", &[]), entries: path.clone() });
     let of_deck =
         |key| catalogue.offered().filter(|entry| entry.deck == key && !path.contains(entry)).collect();

@@ -4,11 +4,11 @@ use super::answer;
 use super::contents::{self, FOLDER, file_name};
 use super::html::{Element, Node, element, link};
 use super::lesson::{Article, route};
-use crate::app::{LessonPage, PlayedLesson, Route, Section};
-use crate::lesson::{Answer, Block, Catalogue, Entry, Item, Lesson, LessonError, Syllabus};
-use crate::share::{heading_of, with_language};
-use crate::text::{ENGLISH, Language, current_language, direction, in_language, languages, say};
+use crate::{LessonPage, PlayedLesson, Route, Section};
+use lesson::share::{heading_of, with_language};
+use lesson::{Answer, Block, Catalogue, Entry, Item, Lesson, LessonError, Syllabus};
 use std::rc::Rc;
+use text::{ENGLISH, Language, current_language, direction, in_language, languages, say};
 
 pub struct Edition {
     catalogue: Catalogue,

@@ -8,13 +8,13 @@ use super::html::{Element, Node, element};
 use super::prose::Prose;
 use super::sheet::sheet;
 use super::slides::{card, new_pictures, section_pictures, warning};
-use crate::app::lecture::item::Material;
-use crate::app::{AppState, Exhibit, Page, Slide, SlideCard};
-use crate::lesson::Block;
-use crate::picture::inline::InlineSvg;
-use crate::scene::diagram::{Diagram, Form, Story, Window};
-use crate::scene::{GridWindow, SheetLine, Size, algorithm, grid, typesetting::count};
-use crate::text::say;
+use crate::lecture::item::Material;
+use crate::{AppState, Exhibit, Page, Slide, SlideCard};
+use lesson::Block;
+use scene::diagram::{Diagram, Form, Story, Window};
+use scene::picture::inline::InlineSvg;
+use scene::{GridWindow, SheetLine, Size, algorithm, grid, typesetting::count};
+use text::say;
 
 /// The width of the page's text in pixels. Diagrams are laid out for it and never shrink, so their labels have 9 pt or more.
 const WIDTH: f32 = 718.0;

@@ -1,10 +1,10 @@
 //! A tree of HTML elements. Names are constants and all text is escaped, so a lesson cannot supply markup.
 
-use crate::picture::inline::InlineSvg;
+use scene::picture::inline::InlineSvg;
 use std::fmt::{self, Write as _};
 
 #[derive(Clone, Debug, PartialEq, derive_more::From)]
-pub(crate) enum Node {
+pub enum Node {
     #[from]
     Element(Element),
     #[from(String, &str)]
@@ -14,7 +14,7 @@ pub(crate) enum Node {
 }
 
 #[derive(Clone, Debug, PartialEq)]
-pub(crate) struct Element {
+pub struct Element {
     pub name: &'static str,
     pub attributes: Vec<(&'static str, String)>,
     pub children: Vec<Node>,
@@ -29,25 +29,30 @@ pub(super) fn link(href: &str, label: &str) -> Element {
 }
 
 impl Element {
+    #[must_use]
     pub fn attribute(mut self, name: &'static str, value: &str) -> Self {
         self.attributes.push((name, value.to_owned()));
         self
     }
 
     /// Adds an attribute unless its value is empty.
+    #[must_use]
     pub fn optional(self, name: &'static str, value: &str) -> Self {
         if value.is_empty() { self } else { self.attribute(name, value) }
     }
 
+    #[must_use]
     pub fn class(self, class: &str) -> Self {
         self.optional("class", class)
     }
 
+    #[must_use]
     pub fn child(mut self, child: impl Into<Node>) -> Self {
         self.children.push(child.into());
         self
     }
 
+    #[must_use]
     pub fn children(mut self, children: impl IntoIterator<Item: Into<Node>>) -> Self {
         self.children.extend(children.into_iter().map(Into::into));
         self

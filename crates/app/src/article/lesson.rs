@@ -5,14 +5,14 @@
 use super::html::{Element, element, link};
 use super::prose::Prose;
 use super::questions::{self, Answer};
-use crate::app::{LessonPage, Route};
-use crate::lesson::{Anchors, Block, Catalogue, Figure, Item};
-use crate::picture::Subject;
-use crate::picture::inline::InlineSvg;
-use crate::protocol::saturating_u32;
-use crate::scene::{self, Illustration, Size, StepGroup, Stretch, View};
-use crate::sim::History;
-use crate::text::{Notation, say};
+use crate::{LessonPage, Route};
+use lesson::{Anchors, Block, Catalogue, Figure, Item};
+use protocol::saturating_u32;
+use scene::picture::Subject;
+use scene::picture::inline::InlineSvg;
+use scene::{Illustration, Size, StepGroup, Stretch, View};
+use sim::History;
+use text::{Notation, say};
 
 const STAGE_SIZE: Size = Size { width: 860.0, height: 460.0 };
 /// `article.css` shows a stage of this size on a narrow screen, where the other would be illegible.
@@ -22,7 +22,7 @@ const DIAGRAM_STEPS_MAX: usize = 14;
 /// A lesson with more steps than this prints smaller stages.
 const LONG_LESSON_STEPS: usize = 100;
 
-pub(crate) struct Article<'a> {
+pub struct Article<'a> {
     /// The lesson, with the reader's terms and answers.
     pub page: &'a LessonPage,
     pub catalogue: Catalogue,
@@ -224,7 +224,7 @@ pub(super) fn route(slug: &str, stop: usize) -> String {
 }
 
 /// Returns `None` for a node's view, which only the live stage shows.
-pub(crate) fn illustration(page: &LessonPage, figure: Figure) -> Option<Illustration> {
+pub fn illustration(page: &LessonPage, figure: Figure) -> Option<Illustration> {
     Some(match figure {
         Figure::View(_) => return None,
         Figure::Majorities(nodes) => scene::majorities(nodes),

@@ -1,8 +1,8 @@
 //! Formulas. Only the listed elements and attributes reach the page; any other formula is shown as its source.
 
 use super::html::{Node, element};
-use crate::lesson::MathStyle;
-use crate::lesson::typeset;
+use lesson::MathStyle;
+use lesson::typeset;
 
 const ELEMENTS: &[&str] = &[
     "math",

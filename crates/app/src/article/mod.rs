@@ -3,18 +3,18 @@
 //! One tree of elements serves the files of the reading edition, the notes in the page and the printed lesson. The page also
 //! takes a lesson's narration from `prose`.
 
-pub(crate) mod answer;
-pub(crate) mod beat;
+pub mod answer;
+pub mod beat;
 mod contents;
 mod edition;
 mod handout;
-pub(crate) mod html;
-pub(crate) mod lesson;
+pub mod html;
+pub mod lesson;
 mod math;
-pub(crate) mod prose;
+pub mod prose;
 mod questions;
-pub(crate) mod rules;
-pub(crate) mod sheet;
-pub(crate) mod slides;
+pub mod rules;
+pub mod sheet;
+pub mod slides;
 
 pub use edition::{ArticleFile, Edition};

@@ -2,16 +2,16 @@
 
 use super::html::{Element, Node, element};
 use super::math::formula;
-use crate::lesson::{self, Catalogue};
-use crate::lesson::{Alignment, Block, Cell, Inline, Rank, TextStyle};
-use crate::text::{node_label, say};
+use lesson::Catalogue;
+use lesson::{Alignment, Block, Cell, Inline, Rank, TextStyle};
+use text::{node_label, say};
 
 /// The attribute that names a picture which the site lacks. The page looks for it among the stored ones.
-pub(crate) const STORED_PICTURE: &str = "data-stored";
+pub const STORED_PICTURE: &str = "data-stored";
 
 /// Renders prose with the pictures of a site.
 #[derive(Clone, Copy)]
-pub(crate) struct Prose(pub Catalogue);
+pub struct Prose(pub Catalogue);
 
 impl Prose {
     pub fn block(self, block: &Block) -> Element {

@@ -2,8 +2,8 @@
 
 use super::html::{Element, element, link};
 use super::prose::Prose;
-use crate::lesson::{Inline, Question};
-use crate::text::say;
+use lesson::{Inline, Question};
+use text::say;
 
 /// How an article shows an answer.
 #[derive(Clone, Copy, PartialEq)]
@@ -37,7 +37,7 @@ pub(super) fn question(prose: Prose, question: &Question, right: Option<usize>, 
 }
 
 /// `route` opens the task in the page.
-pub(super) fn task(prose: Prose, task: &crate::lesson::Task, route: &str, answer: Answer) -> Element {
+pub(super) fn task(prose: Prose, task: &lesson::Task, route: &str, answer: Answer) -> Element {
     let paragraph = |text: &Vec<Inline>| element("p").children(prose.inlines(text));
     let attempt = link(route, &say("task-try", &[])).class("live");
     element("div")

@@ -1,9 +1,9 @@
 //! The algorithm or the outline of its proof, for the screen and for the printer.
 
 use super::html::{Element, element};
-use crate::scene::SheetLine;
+use scene::SheetLine;
 
-pub(crate) fn sheet(lines: &[SheetLine]) -> Element {
+pub fn sheet(lines: &[SheetLine]) -> Element {
     let row = |line: &SheetLine| {
         element("li")
             .attribute("data-depth", &line.depth.to_string())

@@ -6,18 +6,18 @@ use super::html::{Element, element};
 use super::lesson::illustration;
 use super::prose::Prose;
 use super::sheet::sheet;
-use crate::app::lecture::Printout;
-use crate::app::lecture::item::{PlayedItem, Venue};
-use crate::app::{AppState, Backdrop, Exhibit, GridPlace, LessonPage, PresenterReport, Slide, SlideCard};
-use crate::lesson::Item;
-use crate::lesson::construction::Picture;
-use crate::picture::inline::InlineSvg;
-use crate::picture::{Subject, decimal};
-use crate::scene::diagram::{Diagram, Form, Story, Window};
-use crate::scene::measurement::Chart;
-use crate::scene::{GridWindow, Lanes, Size, View, algorithm, grid, safety, unsafe_rules};
-use crate::sim::{Distribution, Measurement};
-use crate::text::{Terms, milliseconds, say};
+use crate::lecture::Printout;
+use crate::lecture::item::{PlayedItem, Venue};
+use crate::{AppState, Backdrop, Exhibit, GridPlace, LessonPage, PresenterReport, Slide, SlideCard};
+use lesson::Item;
+use lesson::construction::Picture;
+use scene::diagram::{Diagram, Form, Story, Window};
+use scene::measurement::Chart;
+use scene::picture::inline::InlineSvg;
+use scene::picture::{Subject, decimal};
+use scene::{GridWindow, Lanes, Size, View, algorithm, grid, safety, unsafe_rules};
+use sim::{Distribution, Measurement};
+use text::{Terms, milliseconds, say};
 
 /// The pixels of a drawing for each em of the slide, at which its labels are about as large as the text.
 const DRAWN_EM: f32 = 17.0;
@@ -30,7 +30,7 @@ const BEAT_SHARE: f32 = 0.72;
 const CHART: Size = Size { width: 960.0, height: 400.0 };
 const THUMBNAIL: Size = Size { width: 720.0, height: 405.0 };
 
-pub(crate) fn printed_lecture(state: &AppState) -> Element {
+pub fn printed_lecture(state: &AppState) -> Element {
     match state.lectures.printout {
         Printout::Slides => slides(state),
         Printout::Handout => handout(state, Answers::Omitted),
@@ -195,7 +195,7 @@ fn pictures(state: &AppState, slide: &Slide) -> Vec<Element> {
 
 /// The figures and pictures that take the stage's place at this stop.
 pub(super) fn new_pictures(prose: Prose, page: &LessonPage) -> Vec<Element> {
-    let picture = |block: &crate::lesson::Block| block.is_picture().then(|| prose.block(block));
+    let picture = |block: &lesson::Block| block.is_picture().then(|| prose.block(block));
     let intro = page.played.lesson.intro.iter().filter(|_| page.stop == 0).filter_map(picture);
     let news = page.readable().iter().enumerate().filter(|(index, _)| page.is_news(*index));
     let news = news.filter_map(|(_, item)| match item {
@@ -210,16 +210,16 @@ pub(super) fn new_pictures(prose: Prose, page: &LessonPage) -> Vec<Element> {
 
 pub(super) fn section_pictures(state: &AppState, chart_size: Size) -> Vec<Element> {
     match state.page.section() {
-        Some(crate::app::Section::Rules) => {
-            vec![super::rules::rule_card(crate::scene::protocols::PAXOS_RULES, "h3")]
+        Some(crate::Section::Rules) => {
+            vec![super::rules::rule_card(scene::protocols::PAXOS_RULES, "h3")]
         }
-        Some(&crate::app::Section::Practice(role, seed)) => {
-            vec![element("p").child(crate::lesson::exercise(role, seed).question)]
+        Some(&crate::Section::Practice(role, seed)) => {
+            vec![element("p").child(lesson::exercise(role, seed).question)]
         }
-        Some(crate::app::Section::Compare(script)) => {
-            let comparison = crate::scene::comparison::Comparison::after(script.past());
+        Some(crate::Section::Compare(script)) => {
+            let comparison = scene::comparison::Comparison::after(script.past());
             let side = |index: usize| {
-                let name = crate::text::Label::label(&**comparison.sides[index].world().setup());
+                let name = text::Label::label(&**comparison.sides[index].world().setup());
                 let sentences = comparison.differences.iter().map(|difference| {
                     element("p")
                         .child(element("b").child(difference.topic.title()))
@@ -233,7 +233,7 @@ pub(super) fn section_pictures(state: &AppState, chart_size: Size) -> Vec<Elemen
             };
             vec![side(0), side(1)]
         }
-        Some(crate::app::Section::Measurement(page)) => {
+        Some(crate::Section::Measurement(page)) => {
             // Printing cannot wait for the worker.
             let mut results = vec![Distribution::default(); page.measurement.timings.len()];
             for _ in 0..Measurement::RUNS {
@@ -247,7 +247,7 @@ pub(super) fn section_pictures(state: &AppState, chart_size: Size) -> Vec<Elemen
 }
 
 /// Draws the stage halfway through an item, where it is busy and gives no outcome away.
-pub(crate) fn thumbnail(item: &PlayedItem) -> Option<InlineSvg> {
+pub fn thumbnail(item: &PlayedItem) -> Option<InlineSvg> {
     let (history, at) = match &item.venue {
         Venue::Lesson(played) if played.lesson.has_cluster() => {
             (&played.history, played.run.stops[played.last_stop() / 2].events)

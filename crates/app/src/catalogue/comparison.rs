@@ -1,13 +1,13 @@
 //! The script and the place on the page that shows Raft beside Multi-Paxos. Its address holds both.
 
-use crate::app::{ComparedProtocol, Jump, Playback, PresenterReport, Request};
-use crate::scene::comparison::last_move_text;
-use crate::sim::History;
-use crate::sim::side_by_side::{Move, Side};
-use crate::text::say;
+use crate::{ComparedProtocol, Jump, Playback, PresenterReport, Request};
+use scene::comparison::last_move_text;
+use sim::History;
+use sim::side_by_side::{Move, Side};
+use text::say;
 
 /// The prepared scripts, by their names in addresses and in the text catalogue.
-pub(crate) const SCRIPTS: [(&str, &str); 4] = [
+pub const SCRIPTS: [(&str, &str); 4] = [
     ("who-leads", "lead-1,request-1,split-45,request-1,crash-1,heal,lead-5,lead-2,request-2"),
     ("learning", "lead-1,request-1,split-12,request-1,crash-1,heal,lead-5,request-5"),
     (
@@ -21,13 +21,13 @@ pub(crate) const SCRIPTS: [(&str, &str); 4] = [
 /// A script, and the number of its moves that have been made.
 #[derive(Clone, Debug, PartialEq, Eq)]
 pub struct ComparedScript {
-    pub(crate) moves: Vec<Move>,
-    pub(crate) position: usize,
+    pub moves: Vec<Move>,
+    pub position: usize,
 }
 
 impl ComparedScript {
     /// Every step plays the script from its start.
-    pub(crate) const MOVES_MAX: usize = 60;
+    pub const MOVES_MAX: usize = 60;
 
     /// Parses the segments after `#/compare`: a script's name or its moves, and a position.
     pub(crate) fn parse(segments: &[&str]) -> Option<Self> {
@@ -54,7 +54,7 @@ impl ComparedScript {
     }
 
     /// The name of the script, if it is a prepared one.
-    pub(crate) fn name(&self) -> Option<&'static str> {
+    pub fn name(&self) -> Option<&'static str> {
         SCRIPTS.iter().find(|(_, moves)| *moves == self.text()).map(|(name, _)| *name)
     }
 
@@ -64,12 +64,12 @@ impl ComparedScript {
         format!("#/compare/{script}/{}", self.position)
     }
 
-    pub(crate) fn title(name: &str) -> String {
+    pub fn title(name: &str) -> String {
         say(&format!("compare-script-{name}"), &[])
     }
 
     /// The moves that have been made.
-    pub(crate) fn past(&self) -> &[Move] {
+    pub fn past(&self) -> &[Move] {
         &self.moves[..self.position]
     }
 
@@ -78,7 +78,7 @@ impl ComparedScript {
     }
 
     /// Describes the place for the speaker's window.
-    pub(in crate::app) fn report(&self, address: String, is_blank: bool) -> PresenterReport {
+    pub(crate) fn report(&self, address: String, is_blank: bool) -> PresenterReport {
         PresenterReport {
             trail: vec![say("compare-title", &[]), Self::title(self.name().unwrap_or("own"))],
             address,
@@ -105,7 +105,8 @@ impl ComparedScript {
     }
 
     /// Makes a move. Unless the script continues with it, it replaces the rest of the script.
-    pub(crate) fn then(&self, next: Move) -> Self {
+    #[must_use]
+    pub fn then(&self, next: Move) -> Self {
         if self.moves.get(self.position) == Some(&next) {
             return self.at(self.position + 1);
         }
@@ -113,7 +114,7 @@ impl ComparedScript {
     }
 
     /// One side's run up to the present move.
-    pub(in crate::app) fn run_of(&self, protocol: ComparedProtocol) -> History {
+    pub(crate) fn run_of(&self, protocol: ComparedProtocol) -> History {
         let [raft, paxos] = Side::both(self.past());
         match protocol {
             ComparedProtocol::Raft => raft.history,
@@ -125,12 +126,12 @@ impl ComparedScript {
 #[cfg(test)]
 mod tests {
     use super::*;
-    use crate::app::{AppState, Section};
-    use crate::app::{Navigation, Progress};
-    use crate::check::{judge, properties};
-    use crate::protocol::{NodeId, NodeSet};
-    use crate::scene::comparison::{Comparison, server_name};
-    use crate::sim::SeededRng;
+    use crate::{AppState, Section};
+    use crate::{Navigation, Progress};
+    use check::{judge, properties};
+    use protocol::{NodeId, NodeSet};
+    use scene::comparison::{Comparison, server_name};
+    use sim::SeededRng;
 
     fn sentences(name: &str, position: usize) -> String {
         let script = ComparedScript::parse(&[name]).expect("a script").at(position);
@@ -277,7 +278,7 @@ mod tests {
             state.handle(request);
             assert_eq!(state.address(), format!("#/compare/gaps/{position}"));
         }
-        assert!(crate::app::is_enabled(&state, "step"));
+        assert!(crate::is_enabled(&state, "step"));
     }
 
     #[test]

@@ -1,8 +1,8 @@
 //! The duel on the home page. The visitor is the network, and the proposers act by themselves.
 
-use crate::app::sandbox::guided_duel::course_duel;
-use crate::protocol::{Act, MessageKind, NodeId, Phase};
-use crate::sim::{Event, History, World};
+use crate::sandbox::guided_duel::course_duel;
+use protocol::{Act, MessageKind, NodeId, Phase};
+use sim::{Event, History, World};
 
 /// Returns a run in which P1's accepts race the promises for P2's higher ballot.
 pub fn start() -> History {

@@ -1,9 +1,9 @@
 //! The entries of the catalogue's lists.
 
-use crate::app::storage::progress::Reached;
-use crate::app::{Progress, Route};
-use crate::lesson::Entry;
-use crate::text::{current_language, say};
+use crate::storage::progress::Reached;
+use crate::{Progress, Route};
+use lesson::Entry;
+use text::{current_language, say};
 
 /// The slug of the lesson that explains the page's controls.
 pub const FIRST_LESSON: &str = "first-minute";
@@ -71,7 +71,7 @@ impl ListEntry {
     }
 }
 
-pub(in crate::app) fn reading(reached: Reached) -> Reading {
+pub(crate) fn reading(reached: Reached) -> Reading {
     match reached {
         Reached { is_done: true, .. } => Reading::Done,
         Reached { stop: 0, .. } => Reading::New,

@@ -1,9 +1,9 @@
 //! The lists of lessons. Each parses only the lessons that it shows.
 
 use super::entry::reading;
-use crate::app::{Chapter, ListEntry, Progress, Reading, Route};
-use crate::lesson::{Catalogue, Deck, Entry};
-use crate::protocol::saturating_u32;
+use crate::{Chapter, ListEntry, Progress, Reading, Route};
+use lesson::{Catalogue, Deck, Entry};
+use protocol::saturating_u32;
 
 /// The lessons of the site's own course.
 #[derive(Clone, Debug, PartialEq)]
@@ -18,14 +18,15 @@ pub struct SyllabusView {
     pub is_begun: bool,
 }
 
-impl Catalogue {
+impl Progress {
     /// Lists the course of a site that has one.
-    pub fn syllabus_view(self, progress: &Progress) -> Option<SyllabusView> {
-        let entries: Vec<Entry> = self.syllabus()?.order.iter().filter_map(|slug| self.find(slug)).collect();
-        let reached = |entry: &Entry| progress.lessons.get(entry.slug).copied().unwrap_or_default();
+    pub fn syllabus_view(&self, catalogue: Catalogue) -> Option<SyllabusView> {
+        let entries: Vec<Entry> =
+            catalogue.syllabus()?.order.iter().filter_map(|slug| catalogue.find(slug)).collect();
+        let reached = |entry: &Entry| self.lessons.get(entry.slug).copied().unwrap_or_default();
         let mut chapters: Vec<Chapter> = Vec::new();
         for entry in &entries {
-            let lesson = ListEntry::with_progress(*entry, progress);
+            let lesson = ListEntry::with_progress(*entry, self);
             // A built-in lesson's chapter belongs to its deck, so the lesson joins the chapter before it.
             match chapters.last_mut().filter(|last| !entry.is_own() || last.title == entry.chapter) {
                 Some(chapter) => chapter.lessons.push(lesson),
@@ -38,24 +39,24 @@ impl Catalogue {
         let next = entries.iter().find(|entry| !reached(entry).is_done);
         Some(SyllabusView {
             chapters,
-            read: count_finished(&entries, progress),
+            read: count_finished(&entries, self),
             next: next.map(|entry| Route::of_entry(*entry, reached(entry).stop)),
             is_begun: entries.iter().any(|entry| reading(reached(entry)) != Reading::New),
         })
     }
 
     /// Returns the number of a deck's lessons that are finished, and the number that the site offers.
-    pub fn deck_progress(self, deck: &Deck, progress: &Progress) -> (u32, u32) {
-        count_finished(&self.offered().filter(|entry| entry.deck == deck.key).collect::<Vec<_>>(), progress)
+    pub fn deck_progress(&self, catalogue: Catalogue, deck: &Deck) -> (u32, u32) {
+        count_finished(&catalogue.offered().filter(|entry| entry.deck == deck.key).collect::<Vec<_>>(), self)
     }
 
     /// Lists the built-in lessons that belong neither to a deck nor to the course.
-    pub fn other_lessons(self, progress: &Progress) -> Vec<Chapter> {
-        let course = [self.learning_path(progress), self.raft_path(progress)];
+    pub fn other_lessons(&self, catalogue: Catalogue) -> Vec<Chapter> {
+        let course = [self.learning_path(catalogue), self.raft_path(catalogue)];
         let is_in_course = |entry: &Entry| course.iter().flatten().any(|lesson| lesson.entry == *entry);
         let mut chapters: Vec<Chapter> = Vec::new();
-        for entry in self.offered().filter(|entry| entry.deck == "none" && !is_in_course(entry)) {
-            let lesson = ListEntry::with_progress(entry, progress);
+        for entry in catalogue.offered().filter(|entry| entry.deck == "none" && !is_in_course(entry)) {
+            let lesson = ListEntry::with_progress(entry, self);
             match chapters.iter_mut().find(|chapter| chapter.title == entry.chapter) {
                 Some(chapter) => chapter.lessons.push(lesson),
                 None => chapters.push(Chapter { title: entry.chapter, lessons: vec![lesson] }),
@@ -65,10 +66,10 @@ impl Catalogue {
     }
 
     /// The title and route of the lesson to resume.
-    pub fn resume(self, progress: &Progress) -> Option<(&'static str, Route)> {
-        let (slug, stop) = progress.latest.as_ref()?;
-        let lesson = self.find(slug).filter(|entry| !entry.is_start)?;
-        let is_done = progress.lessons.get(slug).is_some_and(|reached| reached.is_done);
+    pub fn resume(&self, catalogue: Catalogue) -> Option<(&'static str, Route)> {
+        let (slug, stop) = self.latest.as_ref()?;
+        let lesson = catalogue.find(slug).filter(|entry| !entry.is_start)?;
+        let is_done = self.lessons.get(slug).is_some_and(|reached| reached.is_done);
         (!is_done && *stop > 0).then(|| (lesson.title, Route::of_entry(lesson, *stop)))
     }
 }

@@ -1,10 +1,10 @@
 //! The pages without a run, and their addresses.
 
-use crate::app::lecture::LectureRoute;
-use crate::app::{Jump, MeasurementPage, Playback, Request, StartKind};
-use crate::lesson::{Answer, Deck, PracticeRole, decks};
-use crate::share::{escaped, repaired, unescaped};
-use crate::text::say;
+use crate::lecture::LectureRoute;
+use crate::{Jump, MeasurementPage, Playback, Request, StartKind};
+use lesson::share::{escaped, repaired, unescaped};
+use lesson::{Answer, Deck, PracticeRole, decks};
+use text::say;
 
 /// A page without a run.
 #[derive(Clone, Debug, Default, PartialEq)]
@@ -63,7 +63,7 @@ pub enum LearnPart {
 /// The maximum number of cells parsed, which is enough to report that a table is too large.
 const CELLS_MAX: usize = 20;
 
-pub(in crate::app) fn segments(hash: &str) -> Vec<&str> {
+pub(crate) fn segments(hash: &str) -> Vec<&str> {
     hash.split('?').next().unwrap_or_default().trim_matches(['#', '/']).split('/').collect()
 }
 
@@ -168,7 +168,7 @@ impl Section {
     }
 
     /// The id of the element that the page scrolls to.
-    pub(crate) fn anchor(&self) -> Option<&'static str> {
+    pub fn anchor(&self) -> Option<&'static str> {
         match self {
             Section::Learn(part) if *part != LearnPart::Top => Some(part.into()),
             Section::Starts(kind) if *kind != StartKind::Scenarios => Some(kind.into()),
@@ -177,7 +177,7 @@ impl Section {
     }
 
     /// Whether the section has steps, which the stepping keys move through.
-    pub(crate) fn has_steps(&self) -> bool {
+    pub fn has_steps(&self) -> bool {
         self.step().is_some()
     }
 
@@ -199,7 +199,7 @@ impl Section {
     }
 
     /// The address without a step. A change of step is no new page.
-    pub(crate) fn page_address(&self) -> String {
+    pub fn page_address(&self) -> String {
         match self {
             Section::Glossary(_) => "#/glossary".to_owned(),
             Section::Compare(_) => "#/compare".to_owned(),
@@ -221,7 +221,7 @@ impl Section {
             Section::Test(_) => "test-title",
             Section::Deck(deck) => return deck.name().to_owned(),
             Section::Lectures(_) => "lectures-title",
-            Section::Measurement(page) => return crate::scene::measurement::question(&page.measurement),
+            Section::Measurement(page) => return scene::measurement::question(&page.measurement),
             Section::HandIn => "hand-in-title",
             Section::Starts(_) => "starts-title",
             Section::Reach(_) => "reach-title",
@@ -236,7 +236,7 @@ impl Section {
     }
 
     /// Returns the section after a request, if it has steps and the request is one.
-    pub(in crate::app) fn after(&self, request: &Request, is_presented: bool) -> Option<Section> {
+    pub(crate) fn after(&self, request: &Request, is_presented: bool) -> Option<Section> {
         let current = self.step()?;
         let step = match request {
             Request::Playback(Playback::Step) => current + 1,

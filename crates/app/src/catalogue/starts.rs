@@ -1,12 +1,12 @@
 //! The sandbox's starting points: scenarios, challenges, experiments and fresh clusters.
 
-use crate::app::{ChallengeView, ListEntry, Progress, Reading, Route};
-use crate::check::Experiment;
-use crate::lesson::{Catalogue, Entry};
-use crate::text::say;
+use crate::{ChallengeView, ListEntry, Progress, Reading, Route};
+use check::Experiment;
+use lesson::{Catalogue, Entry};
+use text::say;
 
 /// Five servers that are each proposer and acceptor, with ballots written round.server.
-pub(crate) const SERVERS: &str =
+pub const SERVERS: &str =
     "protocol=attempt-4-continued&servers=S1%20wants%20X;S2;S3;S4;S5%20wants%20Y&notation=round.server";
 
 /// The clusters without a prepared run, as pairs of a key and a URL query.
@@ -36,9 +36,9 @@ pub struct StartGroup {
     pub starts: Vec<ListEntry>,
 }
 
-impl Catalogue {
-    pub fn starting_points(self, progress: &Progress) -> Vec<StartGroup> {
-        let scenarios: Vec<Entry> = self.scenarios().collect();
+impl Progress {
+    pub fn starting_points(&self, catalogue: Catalogue) -> Vec<StartGroup> {
+        let scenarios: Vec<Entry> = catalogue.scenarios().collect();
         let scenarios = scenarios.chunk_by(|a, b| a.chapter == b.chapter).map(|entries| StartGroup {
             title: say(&format!("starts-{}", entries[0].chapter), &[]),
             kind: StartKind::Scenarios,
@@ -46,7 +46,7 @@ impl Catalogue {
         });
         let experiments: Vec<&Experiment> = Experiment::all().collect();
         let experiments = experiments.chunk_by(|a, b| a.construction == b.construction).map(experiment_group);
-        scenarios.chain([clusters(), challenges(progress)]).chain(experiments).collect()
+        scenarios.chain([clusters(), challenges(self)]).chain(experiments).collect()
     }
 }
 

@@ -4,13 +4,13 @@
 //! hint searches only within the remaining budget. Only an exhaustive search of the full bounds certifies that a goal
 //! is unreachable. `tests/app/challenges.rs` recomputes every par with the model checker.
 
-use crate::app::{Checker, Effect, Finding, Progress, Session};
-use crate::check::{Bounds, Goal, Spent};
-use crate::protocol::synod::Layout;
-use crate::protocol::{Numbering, Role, Setup, Value};
-use crate::sim::{Ban, Event, History, MoveKind, Restrictions};
-use crate::text::say;
+use crate::{Checker, Effect, Finding, Progress, Session};
+use check::{Bounds, Goal, Spent};
+use protocol::synod::Layout;
+use protocol::{Numbering, Role, Setup, Value};
+use sim::{Ban, Event, History, MoveKind, Restrictions};
 use std::rc::Rc;
+use text::say;
 
 /// A goal for the user to reach by hand.
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
@@ -137,7 +137,7 @@ impl Challenge {
         [say(key, &[("faults", faults.into())]), say("challenge-once", &[])].join(" ")
     }
 
-    pub(crate) fn view(&self, run: Option<ChallengeRun<'_>>, progress: &Progress) -> ChallengeView {
+    pub fn view(&self, run: Option<ChallengeRun<'_>>, progress: &Progress) -> ChallengeView {
         let run = run.filter(|run| run.taken_up.challenge == self);
         ChallengeView {
             key: self.key,
@@ -228,7 +228,7 @@ impl ChallengeView {
 
 /// The challenge in progress, with its run.
 #[derive(Clone, Copy)]
-pub(crate) struct ChallengeRun<'a> {
+pub struct ChallengeRun<'a> {
     pub taken_up: &'a TakenUp,
     history: &'a History,
     finding: Option<&'a Finding>,
@@ -236,7 +236,7 @@ pub(crate) struct ChallengeRun<'a> {
 
 impl ChallengeRun<'_> {
     /// The outcome of the challenge in progress, if it has one.
-    pub(crate) fn outcome(self, progress: &Progress) -> Option<ChallengeOutcome> {
+    pub fn outcome(self, progress: &Progress) -> Option<ChallengeOutcome> {
         let challenge = self.taken_up.challenge;
         if challenge.par.is_none() {
             return progress.solved.get(challenge.key).map(|_| ChallengeOutcome::Refuted);
@@ -257,7 +257,7 @@ impl ChallengeRun<'_> {
     }
 
     /// Whether the run passes through the end of one that the search found.
-    pub(in crate::app) fn is_found(self) -> bool {
+    pub(crate) fn is_found(self) -> bool {
         self.finding.is_some_and(|finding| {
             finding.setup == *self.history.world().setup()
                 && finding.end.is_some_and(|(end, _)| self.history.line().contains(&end))
@@ -265,7 +265,7 @@ impl ChallengeRun<'_> {
     }
 
     /// The moves for which the challenge in progress has no budget left.
-    pub(in crate::app) fn restrictions(self) -> Restrictions {
+    pub(crate) fn restrictions(self) -> Restrictions {
         let spent = Spent::by(self.history.events());
         let bounds = self.taken_up.challenge.bounds();
         let is_used_up = |kind: &MoveKind| {
@@ -314,10 +314,7 @@ impl ChallengeRun<'_> {
 
 impl Checker {
     /// The challenge in progress, if this is its run.
-    pub(crate) fn challenge_in<'a>(
-        &'a self,
-        Session { history, .. }: &'a Session,
-    ) -> Option<ChallengeRun<'a>> {
+    pub fn challenge_in<'a>(&'a self, Session { history, .. }: &'a Session) -> Option<ChallengeRun<'a>> {
         let taken_up =
             self.challenge.as_ref().filter(|taken_up| taken_up.setup == *history.world().setup())?;
         Some(ChallengeRun { taken_up, history, finding: self.finding.as_ref() })

@@ -1,10 +1,10 @@
 //! Describes a cluster in words.
 
-use crate::protocol::{Role, Setup};
-use crate::text::{Label, plural_role, say};
+use protocol::{Role, Setup};
+use text::{Label, plural_role, say};
 
 /// Describes a cluster's nodes, as in "2 clients and 3 servers".
-pub(in crate::app) fn describe_cluster(setup: &Setup) -> String {
+pub(crate) fn describe_cluster(setup: &Setup) -> String {
     let nodes = |role: Role| match setup.with_role(role).count() {
         0 => None,
         1 => Some(format!("1 {}", role.label())),

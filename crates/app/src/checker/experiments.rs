@@ -1,14 +1,14 @@
 //! Opens the clusters of experiments.
 
-use crate::app::{CheckAction, Checker, Effect, Session};
-use crate::check::{Bounds, Experiment, Goal};
-use crate::protocol::Setup;
-use crate::protocol::synod::Config;
-use crate::sim::History;
+use crate::{CheckAction, Checker, Effect, Session};
+use check::{Bounds, Experiment, Goal};
+use protocol::Setup;
+use protocol::synod::Config;
+use sim::History;
 
 impl Checker {
     /// The experiment that the sandbox was opened for, as long as its cluster is unchanged.
-    pub(crate) fn experiment_in(&self, session: &Session) -> Option<&'static Experiment> {
+    pub fn experiment_in(&self, session: &Session) -> Option<&'static Experiment> {
         let setup = session.history.world().setup();
         self.experiment.filter(|experiment| experiment.setup().is_ok_and(|preset| preset == **setup))
     }

@@ -1,17 +1,17 @@
 //! Formats search results and statistics for display.
 
 use super::random::{ballot_failure_words, random_failure_words};
-use crate::app::{Checker, Finding, Session};
-use crate::check::{
+use crate::{Checker, Finding, Session};
+use check::{
     Bounds, Contention, Goal, Limit, NoLivelock, Property, Shortage, StandardCheck, Violation, checks,
     properties,
 };
-use crate::protocol::{Numbering, Setup};
-use crate::scene::{changed_rules, clock_assumption, coverage_words, untried_faults};
-use crate::sim::World;
-use crate::text::Label as _;
-use crate::text::{grouped, say, tenths};
-use crate::tools::{Sample, SearchState};
+use protocol::{Numbering, Setup};
+use scene::{changed_rules, clock_assumption, coverage_words, untried_faults};
+use sim::World;
+use text::{Label as _, Vocabulary};
+use text::{grouped, say, tenths};
+use tools::{Sample, SearchState};
 
 /// The view model of a search result.
 #[derive(Clone, Debug, PartialEq)]
@@ -78,7 +78,7 @@ pub fn loopless(setup: &Setup) -> Option<String> {
 
 impl Checker {
     /// Returns the result of the last search, if it ran on the current cluster.
-    pub(crate) fn finding_in(&self, session: &Session) -> Option<FindingView> {
+    pub fn finding_in(&self, session: &Session) -> Option<FindingView> {
         let finding = self.finding.as_ref()?;
         let world = session.history.world();
         (**world.setup() == *finding.setup).then(|| finding.view(self, world))

@@ -1,14 +1,14 @@
 //! Hints for challenges, and certificates for the impossible ones.
 
 use super::Ongoing;
-use crate::app::{Challenge, Checker, Effect, Page, Session};
-use crate::protocol::saturating_u32;
-use crate::scene::{Target, event_words};
-use crate::share::parse_packed;
-use crate::sim::{Event, History};
-use crate::text::say;
-use crate::tools::SearchState;
+use crate::{Challenge, Checker, Effect, Page, Session};
+use lesson::share::parse_packed;
+use protocol::saturating_u32;
+use scene::{Target, event_words};
+use sim::{Event, History};
 use std::rc::Rc;
+use text::say;
+use tools::SearchState;
 
 impl Checker {
     /// Searches for the challenge's goal within the remaining budget. A run that exceeds the bounds gets no hint.

@@ -14,11 +14,11 @@ mod search;
 use super::sandbox::guided_duel::new_sandbox;
 use super::worker::Worker;
 use super::{Challenge, Effect, Navigation, Page, Problem, TakenUp};
-use crate::check::{Bounds, Coverage, Experiment, Goal, Limit, SearchProgress};
-use crate::protocol::Setup;
-use crate::sim::{History, MomentId};
-use crate::tools::{Sample, SearchReport, SearchState};
+use check::{Bounds, Coverage, Experiment, Goal, Limit, SearchProgress};
+use protocol::Setup;
+use sim::{History, MomentId};
 use std::rc::Rc;
+use tools::{Sample, SearchReport, SearchState};
 
 /// An action of the model checker panel, or an event from its worker.
 #[derive(Clone, Debug, PartialEq)]
@@ -29,7 +29,7 @@ pub enum CheckAction {
     Close,
     /// Sets a bound to the typed value.
     Bound(&'static str, String),
-    /// Sets the goal, in the format of [`crate::check::Goal::write`]. An empty string checks all properties.
+    /// Sets the goal, in the format of [`check::Goal::write`]. An empty string checks all properties.
     Look(String),
     /// Starts a search from the initial state or from the current moment.
     Begin {

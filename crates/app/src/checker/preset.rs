@@ -2,15 +2,15 @@
 
 use super::cluster::{describe_cluster, join_list};
 use super::random::{ballot_search_words, random_search_words};
-use crate::app::{Checker, Effect, Page, Request, Sandbox, Session, goals};
-use crate::check::{Bounds, Goal, Preset, checks};
-use crate::scene::event_words;
-use crate::share::{Run, write_packed};
-use crate::sim::{History, World};
-use crate::text::Label as _;
-use crate::text::{Terms, say};
-use crate::tools::WorkerRequest;
+use crate::{Checker, Effect, Page, Request, Sandbox, Session, goals};
+use check::{Bounds, Goal, Preset, checks};
+use lesson::share::{Run, write_packed};
+use scene::event_words;
+use sim::{History, World};
 use std::rc::Rc;
+use text::Label as _;
+use text::{Terms, say};
+use tools::WorkerRequest;
 
 /// Describes a preset's cluster, opening, bounds and goal in a few sentences, followed by its random part.
 pub fn preset_words(preset: &Preset) -> String {
@@ -57,7 +57,7 @@ fn goal_key(preset: &Preset) -> String {
 
 impl Checker {
     /// Opens the preset's cluster, fills in its bounds and goal, and searches.
-    pub(in crate::app) fn run_preset(&mut self, page: &Page) -> Vec<Effect> {
+    pub(crate) fn run_preset(&mut self, page: &Page) -> Vec<Effect> {
         if let Some(open_sandbox) = self.open(page) {
             return vec![open_sandbox, Effect::request(Request::StandardCheck)];
         }

@@ -1,10 +1,10 @@
 //! Describes the ballot search, the random search and their results, for the page and the command.
 
 use super::cluster::describe_cluster;
-use crate::check::{BallotSearch, Goal, RandomSearch, Violation};
-use crate::protocol::Setup;
-use crate::text::Label as _;
-use crate::text::{grouped, say};
+use check::{BallotSearch, Goal, RandomSearch, Violation};
+use protocol::Setup;
+use text::Label as _;
+use text::{grouped, say};
 
 /// Describes the clusters and faults that a random search covers.
 pub fn random_search_words(clusters: &[Setup]) -> String {

@@ -1,13 +1,13 @@
 //! Starts searches and handles their reports.
 
 use super::{CheckAction, Finding, Ongoing};
-use crate::app::{Checker, Effect, Page, Playback, Request, Sandbox, Session};
-use crate::check::{Finder, Goal, Property, properties};
-use crate::protocol::Setup;
-use crate::share::{Run, parse_packed, write_packed};
-use crate::sim::{Event, MomentId};
-use crate::tools::{Check, SearchReport, SearchState, WorkerRequest};
+use crate::{Checker, Effect, Page, Playback, Request, Sandbox, Session};
+use check::{Finder, Goal, Property, properties};
+use lesson::share::{Run, parse_packed, write_packed};
+use protocol::Setup;
+use sim::{Event, MomentId};
 use std::rc::Rc;
+use tools::{Check, SearchReport, SearchState, WorkerRequest};
 
 impl Checker {
     /// Starts a search with the panel's settings. A hint uses the challenge's settings and reveals only the first step.
@@ -102,7 +102,7 @@ impl Checker {
     }
 
     /// Whether the cursor is at the end of the found run, where playback stops.
-    pub(in crate::app) fn is_at_finding(&self, page: &Page) -> bool {
+    pub(crate) fn is_at_finding(&self, page: &Page) -> bool {
         let Some(Finding { end: Some((end, _)), setup, .. }) = &self.finding else { return false };
         // A lesson's moment ids refer to a different history.
         let Page::Sandbox(Sandbox { session: Session { history, .. }, .. }) = page else {
@@ -124,7 +124,7 @@ impl Checker {
 
     /// Returns the requests that continue a search until two values are chosen, if it stopped at an invariant such as
     /// P2c.
-    pub(crate) fn continuation(&self, session: &Session) -> Option<Vec<Request>> {
+    pub fn continuation(&self, session: &Session) -> Option<Vec<Request>> {
         use Property::{Agreement, Consistency, OneValue, PromisesKept, SafeProposals, SlotAgreement};
         let finding = self.finding.as_ref()?;
         let history = &session.history;

@@ -2,14 +2,14 @@
 
 use super::record::{AskedQuestion, Origin, Wording};
 use super::{Class, Classroom};
-use crate::app::feature::Claim;
-use crate::app::lecture::player::Player;
-use crate::app::lecture::question_link;
-use crate::app::{Context, Effect, LessonPage, Locale, Session};
-use crate::lesson::{Inline, Item};
-use crate::share::OWN;
-use crate::sim::MomentId;
-use crate::text::say;
+use crate::feature::Claim;
+use crate::lecture::player::Player;
+use crate::lecture::question_link;
+use crate::{Context, Effect, LessonPage, Locale, Session};
+use lesson::share::OWN;
+use lesson::{Inline, Item};
+use sim::MomentId;
+use text::say;
 
 /// A longer link is left out, to keep within the relay's size limit.
 const LINK_BYTES_MAX: usize = 8_000;
@@ -23,7 +23,7 @@ enum Progress {
 }
 
 /// The slide on the screen.
-pub(in crate::app) struct ShownSlide {
+pub(crate) struct ShownSlide {
     pub address: String,
     pub locale: Locale,
     /// The lecture that it belongs to.
@@ -129,7 +129,7 @@ impl Class {
     }
 
     /// Whether the class is still voting on the question on the screen, although this tab is not presenting.
-    pub(in crate::app) fn is_beside_open_vote(&self, context: Context<'_>) -> bool {
+    pub(crate) fn is_beside_open_vote(&self, context: Context<'_>) -> bool {
         let shown = shown_question(context).filter(|_| !context.presentation.is_on);
         shown
             .and_then(|shown| self.find(&shown))
@@ -139,7 +139,7 @@ impl Class {
 
 impl Classroom {
     /// Returns the votes as a show of hands, which the feedback and the speaker window read.
-    pub(in crate::app) fn follow(&mut self, slide: &ShownSlide, context: Context<'_>) -> Option<Effect> {
+    pub(crate) fn follow(&mut self, slide: &ShownSlide, context: Context<'_>) -> Option<Effect> {
         let class = self.class()?;
         // A lecturer who looks up the answer in another tab must not reveal it.
         let shown = shown_question(context).filter(|_| context.presentation.is_on || class.shown.is_some());

@@ -64,7 +64,7 @@ pub(crate) enum Connection {
 }
 
 #[derive(Clone, Debug, PartialEq, Serialize, Deserialize)]
-pub(crate) struct Room {
+pub struct Room {
     pub code: String,
     /// The students' address, without the code.
     pub join: String,
@@ -72,7 +72,7 @@ pub(crate) struct Room {
 
 /// The state of a class. The fields that are not skipped are stored, and shared by the browser's tabs.
 #[derive(Clone, Debug, Default, PartialEq, Serialize, Deserialize)]
-pub(crate) struct Class {
+pub struct Class {
     key: String,
     /// The key from before the latest new code, whose room the relay should end.
     previous_key: Option<String>,
@@ -121,7 +121,7 @@ pub(crate) struct Class {
 }
 
 impl Class {
-    pub(crate) fn relay_update(&self) -> String {
+    pub fn relay_update(&self) -> String {
         let update = serde_json::json!({
             "key": self.key,
             "replaces": self.previous_key,
@@ -133,7 +133,7 @@ impl Class {
         update.to_string()
     }
 
-    pub(crate) fn saved(&self, now: u64) -> String {
+    pub fn saved(&self, now: u64) -> String {
         serde_json::json!(Class { saved_at: Some(now), ..self.clone() }).to_string()
     }
 }

@@ -4,8 +4,8 @@
 use super::follow::ShownSlide;
 use super::record::AskedQuestion;
 use super::{Class, Classroom, Connection};
-use crate::app::feature::Claim;
-use crate::app::{Context, Effect, Guess, Jump, Navigation, Playback, Quiz, Request};
+use crate::feature::Claim;
+use crate::{Context, Effect, Guess, Jump, Navigation, Playback, Quiz, Request};
 
 /// Below this share of right answers, the class discusses and votes again, as in peer instruction.
 const UNDERSTOOD_PERCENT: usize = 70;
@@ -30,7 +30,7 @@ pub(super) struct Detour {
 }
 
 impl Class {
-    pub(in crate::app) fn is_on_detour(&self) -> bool {
+    pub(crate) fn is_on_detour(&self) -> bool {
         self.detour.is_some()
     }
 
@@ -57,7 +57,7 @@ impl Class {
 
 impl Classroom {
     /// Tells the root whether a request is worth the cost of describing the slide.
-    pub(in crate::app) fn may_claim(request: &Request) -> bool {
+    pub(crate) fn may_claim(request: &Request) -> bool {
         matches!(
             request,
             Request::Playback(Playback::Step) | Request::Jump(Jump::Back) | Request::Quiz(Quiz::Hands { .. })
@@ -65,12 +65,7 @@ impl Classroom {
     }
 
     /// Takes a step that concerns the class and not the run.
-    pub(in crate::app) fn claim(
-        &mut self,
-        request: &Request,
-        slide: &ShownSlide,
-        context: Context<'_>,
-    ) -> Claim {
+    pub(crate) fn claim(&mut self, request: &Request, slide: &ShownSlide, context: Context<'_>) -> Claim {
         if let Request::Quiz(Quiz::Hands { choice, by, .. }) = *request {
             return self.count_hands(choice, by);
         }

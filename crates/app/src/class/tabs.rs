@@ -22,14 +22,14 @@ pub struct ClassVisit {
     /// The key for a first room, if this tab has opened the lecturer's link.
     pub key: Option<String>,
     /// What the relay may require for opening a room.
-    pub(crate) pass: Option<String>,
+    pub pass: Option<String>,
     /// The stored class.
-    pub(crate) saved: String,
+    pub saved: String,
     /// The time in milliseconds.
-    pub(crate) now: u64,
+    pub now: u64,
     /// A random number that identifies this tab.
-    pub(crate) tab: u32,
-    pub(crate) is_in_background: bool,
+    pub tab: u32,
+    pub is_in_background: bool,
 }
 
 impl Class {
@@ -62,7 +62,7 @@ impl Class {
         self.revision = self.next_revision();
     }
 
-    pub(crate) fn is_leader(&self) -> bool {
+    pub fn is_leader(&self) -> bool {
         self.leader.term > 0 && self.leader.tab == self.tab
     }
 

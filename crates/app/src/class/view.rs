@@ -3,13 +3,13 @@
 use super::record::Round;
 use super::remote::NextMove;
 use super::{Class, Connection, Room};
-use crate::app::Context;
-use crate::protocol::saturating_u32;
-use crate::text::say;
+use crate::Context;
+use protocol::saturating_u32;
+use text::say;
 
 /// The panel beside a slide.
 #[derive(Clone, Debug, PartialEq)]
-pub(crate) struct ClassPanel {
+pub struct ClassPanel {
     pub room: Option<Room>,
     /// The state of the vote, while a question awaits its answer.
     pub heading: Option<String>,
@@ -26,7 +26,7 @@ pub(crate) struct ClassPanel {
 
 /// Why the phones do not follow this tab.
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
-pub(crate) enum Warning {
+pub enum Warning {
     Offline,
     Refused,
     KeyRequired,
@@ -37,7 +37,7 @@ pub(crate) enum Warning {
 }
 
 impl Warning {
-    pub(crate) fn text(self) -> String {
+    pub fn text(self) -> String {
         let key = match self {
             Warning::Offline => "class-offline",
             Warning::Refused => "class-refused",
@@ -50,14 +50,14 @@ impl Warning {
     }
 
     /// Whether the room cannot be reached, so that its code is of no use.
-    pub(crate) fn is_outage(self) -> bool {
+    pub fn is_outage(self) -> bool {
         matches!(self, Warning::Offline | Warning::Refused | Warning::KeyRequired)
     }
 }
 
 /// An option's share of the latest result, and of the first one if the question was asked again.
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
-pub(crate) struct Bar {
+pub struct Bar {
     pub first: Option<usize>,
     pub percent: usize,
 }
@@ -79,12 +79,12 @@ impl Class {
     }
 
     /// Says how many have joined. In a closed room, no vote can have more ballots than this.
-    pub(crate) fn joined(&self) -> String {
+    pub fn joined(&self) -> String {
         let count = self.admitted.as_ref().map_or(self.members.len().max(self.phones), Vec::len);
         say("class-joined", &[("count", saturating_u32(count).into())])
     }
 
-    pub(crate) fn panel(&self) -> ClassPanel {
+    pub fn panel(&self) -> ClassPanel {
         let question = self.asking().map(|index| &self.questions[index]);
         let open = question.and_then(|question| question.open_round());
         let results = question.map_or(0, |question| question.results().count());
@@ -123,7 +123,7 @@ impl Class {
     }
 
     /// A bar for each option of the question on the screen, or none while its vote is open.
-    pub(crate) fn bars(&self) -> Vec<Bar> {
+    pub fn bars(&self) -> Vec<Bar> {
         let question = self.shown.map(|(index, _)| &self.questions[index]);
         let Some(question) = question.filter(|question| question.open_round().is_none()) else {
             return Vec::new();
@@ -137,7 +137,7 @@ impl Class {
 
     /// Whether the panel stands beside the slide: at a question, at the start of a lesson or lecture, or on request. This depends on
     /// the stop and not on the slide, because the panel changes how a stop's text is divided.
-    pub(in crate::app) fn shows_panel(&self, is_first_item: bool, context: Context<'_>) -> bool {
+    pub(crate) fn shows_panel(&self, is_first_item: bool, context: Context<'_>) -> bool {
         let is_start = context.page.shown_lesson().is_some_and(|page| page.stop == 0 && page.is_on_path());
         context.presentation.is_on
             && self.shows_code.unwrap_or(context.awaits_answer() || is_start && is_first_item)

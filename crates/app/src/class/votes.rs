@@ -1,14 +1,14 @@
 //! The counts of all lectures in this browser.
 
 use super::record::{AskedQuestion, Round};
-use crate::share::write_csv;
-use crate::text::say;
+use lesson::share::write_csv;
 use serde::{Deserialize, Serialize};
 use std::collections::BTreeMap;
+use text::say;
 
 /// The questions with votes, by the time in milliseconds at which their lecture began.
 #[derive(Clone, Debug, Default, PartialEq, Serialize, Deserialize)]
-pub(crate) struct Votes(BTreeMap<u64, Vec<AskedQuestion>>);
+pub struct Votes(BTreeMap<u64, Vec<AskedQuestion>>);
 
 impl Votes {
     /// The counts of one lecture. The id of its first round is the time at which the page was opened.
@@ -42,7 +42,7 @@ impl Votes {
     }
 
     /// Writes a row for each option of every round in which somebody voted. `date` formats the start of a lecture.
-    pub(crate) fn csv(&self, date: impl Fn(u64) -> String) -> String {
+    pub fn csv(&self, date: impl Fn(u64) -> String) -> String {
         let head = [
             "class-csv-lesson",
             "class-csv-question",

@@ -1,12 +1,12 @@
 //! A beat with its runs. They are played when the beat is first shown.
 
-use crate::check::continuation::{RunOutcome, applies};
-use crate::check::first_violation;
-use crate::lesson::construction::{
+use check::continuation::{RunOutcome, applies};
+use check::first_violation;
+use lesson::construction::{
     Beat, BeatKind, Construction, ConstructionStage, Picture, Repair, Script, ScriptedRun,
 };
-use crate::scene::diagram::{Glow, Note, Plan, PlannedRun};
-use crate::sim::{Event, History, Notice, Step};
+use scene::diagram::{Glow, Note, Plan, PlannedRun};
+use sim::{Event, History, Notice, Step};
 use std::cell::OnceCell;
 use std::rc::Rc;
 

@@ -2,17 +2,17 @@
 
 use super::beat::{is_fault, play};
 use super::view::{Status, describe_failure};
-use crate::app::{Context, Effect, Page, Sandbox, Session};
-use crate::check::continuation::{Orders, Retrial, RetrialVerdict, RuleChange, RunOutcome, applies};
-use crate::lesson::construction::{BeatKind, Construction, Script};
-use crate::protocol::{Message, MessageKind, Set, Setup};
-use crate::scene::diagram::{Glow, Plan, PlannedRun};
-use crate::scene::event_words;
-use crate::scene::stage::refusals::ground;
-use crate::sim::{History, Step, World};
-use crate::text::{Terms, say};
+use crate::{Context, Effect, Page, Sandbox, Session};
+use check::continuation::{Orders, Retrial, RetrialVerdict, RuleChange, RunOutcome, applies};
+use lesson::construction::{BeatKind, Construction, Script};
+use protocol::{Message, MessageKind, Set, Setup};
+use scene::diagram::{Glow, Plan, PlannedRun};
+use scene::event_words;
+use scene::stage::refusals::ground;
+use sim::{History, Step, World};
 use std::cell::RefCell;
 use std::rc::Rc;
+use text::{Terms, say};
 
 #[derive(Clone, Debug)]
 pub(crate) struct Attempt {

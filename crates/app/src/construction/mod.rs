@@ -14,7 +14,7 @@ pub use overview::{Places, StageLink, StageView};
 pub use view::{BeatView, ChoiceView, RecapRow, RuleMark, RuleView, Status};
 
 use super::lecture::{Bookmark, LectureKey, LectureRoute};
-use crate::lesson::construction::Construction;
+use lesson::construction::Construction;
 
 #[derive(Clone, Copy, Debug, PartialEq)]
 pub enum ConstructionAction {

@@ -1,10 +1,10 @@
 //! A construction seen from outside: its stages with their lessons, and the reader's place in it.
 
 use super::beat_route;
-use crate::app::lecture::played::PlayedLecture;
-use crate::app::lecture::{Bookmark, INTRODUCTION, LectureKey, LectureRoute};
-use crate::lesson::construction::Construction;
-use crate::lesson::{Catalogue, Deck, Entry};
+use crate::lecture::played::PlayedLecture;
+use crate::lecture::{Bookmark, INTRODUCTION, LectureKey, LectureRoute};
+use lesson::construction::Construction;
+use lesson::{Catalogue, Deck, Entry};
 use serde::{Deserialize, Serialize};
 use std::collections::BTreeMap;
 
@@ -39,7 +39,7 @@ pub struct StageLink {
 }
 
 impl StageView {
-    pub(crate) fn all(construction: &Construction, catalogue: Catalogue, is_short: bool) -> Vec<StageView> {
+    pub fn all(construction: &Construction, catalogue: Catalogue, is_short: bool) -> Vec<StageView> {
         let offered = |slug: &&str| catalogue.offered().find(|entry| entry.slug == *slug);
         let stages = construction.stages.iter().enumerate().map(|(index, stage)| StageView {
             name: stage.name,
@@ -84,12 +84,12 @@ impl Places {
     }
 
     /// The slide at which the reader has left the introduction, unless they have been to its end.
-    pub(crate) fn in_introduction(&self) -> Option<LectureRoute> {
+    pub fn in_introduction(&self) -> Option<LectureRoute> {
         let place = self.0.get(INTRODUCTION).filter(|place| place.beat > 0 && !place.was_finished)?;
         Some(LectureRoute::Slide(LectureKey::introduction(), Bookmark::new(place.beat, place.slide)))
     }
 
-    pub(crate) fn has(&self, deck: &Deck) -> bool {
+    pub fn has(&self, deck: &Deck) -> bool {
         self.0.contains_key(deck.key)
     }
 

@@ -2,14 +2,14 @@
 
 use super::PlayedBeat;
 use super::beat::BeatSlide;
-use crate::app::lecture::Bookmark;
-use crate::check::continuation::RunOutcome;
-use crate::lesson::construction::{BeatKind, Picture, PlainRule, Repair, Verdict};
-use crate::protocol::Setup;
-use crate::scene::alignment::{Aligned, align};
-use crate::scene::diagram::Plan;
-use crate::text::{Notation, Terms, say};
+use crate::lecture::Bookmark;
+use check::continuation::RunOutcome;
+use lesson::construction::{BeatKind, Picture, PlainRule, Repair, Verdict};
+use protocol::Setup;
+use scene::alignment::{Aligned, align};
+use scene::diagram::Plan;
 use std::rc::Rc;
+use text::{Notation, Terms, say};
 
 #[derive(Clone, Debug)]
 pub struct BeatView {

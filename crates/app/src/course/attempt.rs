@@ -1,13 +1,13 @@
 //! The student's attempt at a task: its hints, and the credit for solving it.
 
 use super::{Scoring, Studied, Study};
-use crate::app::homework::responses::Answer;
-use crate::app::lesson::task::{Graded, Mover};
-use crate::app::{LessonPage, TaskAction, TaskStatus, TaskView};
-use crate::lesson::task::Ending;
-use crate::protocol::saturating_u32;
-use crate::share::write_event;
-use crate::sim::MomentId;
+use crate::homework::responses::Answer;
+use crate::lesson::task::{Graded, Mover};
+use crate::{LessonPage, TaskAction, TaskStatus, TaskView};
+use lesson::share::write_event;
+use lesson::task::Ending;
+use protocol::saturating_u32;
+use sim::MomentId;
 
 /// The user's attempt at a task.
 #[derive(Clone, Debug)]
@@ -98,12 +98,7 @@ impl Study {
         is_current.then_some(attempt)
     }
 
-    pub(in crate::app) fn update_task(
-        &mut self,
-        action: TaskAction,
-        page: &mut LessonPage,
-        scoring: Scoring,
-    ) {
+    pub(crate) fn update_task(&mut self, action: TaskAction, page: &mut LessonPage, scoring: Scoring) {
         let Some(place) = page.task() else { return };
         if action == TaskAction::Hint {
             let count = page.played.task(place).map_or(0, |task| task.hints.len());
@@ -124,7 +119,7 @@ impl Study {
     }
 
     /// Updates the attempt after a request that found the cursor at `origin`, and credits a solution.
-    pub(in crate::app) fn follow_task(
+    pub(crate) fn follow_task(
         &mut self,
         page: &mut LessonPage,
         scoring: Scoring,

@@ -12,8 +12,8 @@ mod skipping;
 use super::homework::{Student, write_hand_in};
 use super::lesson::cache::Library;
 use super::{Context, Effect, LabRecord, LessonPage, PresentationState, Scores};
-use crate::lesson::{Catalogue, PracticeRole};
 use attempt::Attempt;
+use lesson::{Catalogue, PracticeRole};
 use review::Review;
 use std::rc::Rc;
 
@@ -82,7 +82,7 @@ impl Scoring {
 
 /// The student's work on one lesson.
 #[derive(Clone, Copy)]
-pub(crate) struct Studied<'a> {
+pub struct Studied<'a> {
     study: &'a Study,
     pub page: &'a LessonPage,
     scoring: Scoring,

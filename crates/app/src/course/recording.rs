@@ -1,14 +1,14 @@
 //! Records the student's answers and results in the open lesson.
 
 use super::{Scoring, Studied, Study};
-use crate::app::homework::responses::Answer;
-use crate::app::lesson::task::Graded;
-use crate::app::{LessonPage, Score};
-use crate::lesson::Item;
+use crate::homework::responses::Answer;
+use crate::lesson::task::Graded;
+use crate::{LessonPage, Score};
+use lesson::Item;
 
 impl Studied<'_> {
     /// The score, if the lesson belongs to a course and has questions or tasks.
-    pub(crate) fn score(self) -> Option<Score> {
+    pub fn score(self) -> Option<Score> {
         let played =
             Some(&self.page.played).filter(|played| self.scoring.catalogue.is_scored(&played.lesson.slug))?;
         let score = self.study.scores.in_lesson(&played.lesson.slug, played.graded().count());
@@ -16,7 +16,7 @@ impl Studied<'_> {
     }
 
     /// Like [`Self::score`], but counts only the first attempt at each question and task.
-    pub(crate) fn first_score(self) -> Option<Score> {
+    pub fn first_score(self) -> Option<Score> {
         Some(self.study.scores.first_in_lesson(&self.page.played.lesson.slug, self.score()?.total))
     }
 }
@@ -38,13 +38,7 @@ impl Study {
     }
 
     /// Gives an answer to a question in the current part.
-    pub(in crate::app) fn answer(
-        &mut self,
-        item: usize,
-        choice: usize,
-        page: &mut LessonPage,
-        scoring: Scoring,
-    ) {
+    pub(crate) fn answer(&mut self, item: usize, choice: usize, page: &mut LessonPage, scoring: Scoring) {
         let Some(Item::Ask(question)) = page.visible().get(item) else { return };
         let is_open = page.answer(item).is_none() && !page.is_settled(item);
         if choice >= question.choices.len() || !is_open {

@@ -1,11 +1,11 @@
 //! Brings stored scores up to date with the lessons, which the lecturer may have edited since.
 
 use super::Study;
-use crate::app::homework::AnswerKey;
-use crate::app::homework::responses::checksum;
-use crate::app::storage::progress::Reached;
-use crate::app::{Effect, Progress, Scores};
-use crate::lesson::Catalogue;
+use crate::homework::AnswerKey;
+use crate::homework::responses::checksum;
+use crate::storage::progress::Reached;
+use crate::{Effect, Progress, Scores};
+use lesson::Catalogue;
 
 impl Study {
     /// Call this whenever scores arrive from storage or a backup.
@@ -35,7 +35,7 @@ impl Study {
 }
 
 impl Progress {
-    pub(in crate::app) fn update_ticks(&mut self, scores: &Scores, catalogue: Catalogue) {
+    pub(crate) fn update_ticks(&mut self, scores: &Scores, catalogue: Catalogue) {
         self.finish_passed_lessons(scores, catalogue);
         self.reopen_extended_lessons(scores, catalogue);
     }

@@ -1,15 +1,15 @@
 //! Asks missed questions and tasks again, each at its place in its lesson.
 
 use super::{Studied, Study};
-use crate::app::lesson::cache::Library;
-use crate::app::lesson::task::Graded;
-use crate::app::{Context, Effect, LessonPage, Page, Route};
-use crate::sim::SeededRng;
-use crate::text::say;
+use crate::lesson::cache::Library;
+use crate::lesson::task::Graded;
+use crate::{Context, Effect, LessonPage, Page, Route};
+use sim::SeededRng;
+use text::say;
 
 /// A review in progress.
 #[derive(Clone, Debug)]
-pub(in crate::app) struct Review {
+pub(crate) struct Review {
     /// The lesson and position of each remaining question or task. The first is on screen.
     queue: Vec<(&'static str, usize)>,
     /// Whether the review began in a lesson, and returns to its end.
@@ -97,7 +97,7 @@ impl Study {
     }
 
     /// Moves on to the next missed item if the current one is finished.
-    pub(in crate::app) fn continue_review(
+    pub(crate) fn continue_review(
         &mut self,
         context: Context<'_>,
         library: &mut Library<'_>,
@@ -109,7 +109,7 @@ impl Study {
     }
 
     /// Ends the review when the user goes elsewhere. Watching a consequence in the sandbox does not.
-    pub(in crate::app) fn follow_review(&mut self, page: &Page) {
+    pub(crate) fn follow_review(&mut self, page: &Page) {
         let is_watching = matches!(page, Page::Sandbox(sandbox) if sandbox.origin.is_some());
         if !is_watching && page.shown_lesson().and_then(|page| self.reviewed(page)).is_none() {
             self.review = None;
@@ -125,7 +125,7 @@ impl Studied<'_> {
     }
 
     /// The number of questions and tasks that the review has left, including the current one.
-    pub(crate) fn review_left(self) -> Option<usize> {
+    pub fn review_left(self) -> Option<usize> {
         self.study.reviewed(self.page).and(self.study.review.as_ref()).map(|review| review.queue.len())
     }
 
@@ -138,7 +138,7 @@ impl Studied<'_> {
         })
     }
 
-    pub(in crate::app) fn describe_review_step(self) -> Option<String> {
+    pub(crate) fn describe_review_step(self) -> Option<String> {
         let left = self.review_left().filter(|_| self.is_reviewed())?;
         Some(say(if left > 1 { "next-review" } else { "next-review-end" }, &[]))
     }

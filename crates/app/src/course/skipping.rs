@@ -1,15 +1,15 @@
 //! Only an explicit choice gives up the first try at a question or task.
 
 use super::{Scoring, Studied, Study};
-use crate::app::feature::Claim;
-use crate::app::homework::responses::Answer;
-use crate::app::lesson::task::Graded;
-use crate::app::{Effect, LessonPage, Playback, Request};
-use crate::text::say;
+use crate::feature::Claim;
+use crate::homework::responses::Answer;
+use crate::lesson::task::Graded;
+use crate::{Effect, LessonPage, Playback, Request};
+use text::say;
 
 impl Studied<'_> {
     /// Holds back a step that would reveal the answer.
-    pub(in crate::app) fn claim(self, request: &Request) -> Claim {
+    pub(crate) fn claim(self, request: &Request) -> Claim {
         match request {
             Request::Playback(Playback::Play) if self.page.session.is_playing => Claim::NONE,
             Request::Playback(Playback::Tick) => Claim::Take(vec![Effect::Pause]),
@@ -21,7 +21,7 @@ impl Studied<'_> {
     }
 
     /// The open question or task, if it counts and the student has neither tried nor skipped it.
-    pub(in crate::app) fn point_at_stake(self) -> Option<Graded> {
+    pub(crate) fn point_at_stake(self) -> Option<Graded> {
         let page = Some(self.page).filter(|page| self.scoring.counts(page))?;
         let question = page.open_question().map(|(item, _)| item);
         let item =
@@ -36,19 +36,19 @@ impl Studied<'_> {
     }
 
     /// The notice for a step that was held back.
-    pub(crate) fn skip_reminder(self) -> String {
+    pub fn skip_reminder(self) -> String {
         say(if self.page.open_question().is_some() { "skip-question" } else { "skip-task" }, &[])
     }
 
     /// Describes what must happen before the next step.
-    pub(in crate::app) fn describe_point_at_stake(self) -> String {
+    pub(crate) fn describe_point_at_stake(self) -> String {
         say(if self.page.open_question().is_some() { "next-your-answer" } else { "next-your-move" }, &[])
     }
 }
 
 impl Study {
     /// Records a miss for the point at stake.
-    pub(in crate::app) fn skip(&mut self, page: &LessonPage, scoring: Scoring) {
+    pub(crate) fn skip(&mut self, page: &LessonPage, scoring: Scoring) {
         if let Some(place) = self.at(page, scoring).point_at_stake() {
             self.record(place, Answer::Skipped, false, page, scoring);
         }

@@ -1,9 +1,9 @@
 //! The built-in tasks as earlier releases set them. A run that solved one keeps its point.
 
-use crate::lesson::{Entry, Lesson, Task};
-use crate::text::Notation;
+use lesson::{Entry, Lesson, Task};
+use text::Notation;
 
-const TABLE: &str = include_str!("../../../static/earlier-tasks.txt");
+const TABLE: &str = include_str!("../../../../static/earlier-tasks.txt");
 
 /// Returns the earlier versions of the task at a position, each with the number of the lesson's events before it.
 pub(super) fn versions(lesson: &Lesson, position: u32) -> impl Iterator<Item = (usize, Task)> {
@@ -20,6 +20,6 @@ pub(super) fn versions(lesson: &Lesson, position: u32) -> impl Iterator<Item = (
 
 /// Returns the earlier text of a built-in lesson whose run has changed as a whole.
 pub(super) fn lesson(entry: Entry) -> Option<&'static str> {
-    const SAFE_READS: &str = include_str!("../../../static/earlier-lessons/safe-reads.md");
+    const SAFE_READS: &str = include_str!("../../../../static/earlier-lessons/safe-reads.md");
     (entry.slug == "safe-reads" && !entry.is_own()).then_some(SAFE_READS)
 }

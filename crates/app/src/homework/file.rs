@@ -2,10 +2,10 @@
 
 use super::Student;
 use super::responses::Responses;
-use crate::app::{Backup, LabRecord, Scores};
-use crate::lesson::Catalogue;
-use crate::protocol::script::LabStage;
+use crate::{Backup, LabRecord, Scores};
 use foldhash::quality::FixedState;
+use lesson::Catalogue;
+use protocol::script::LabStage;
 use serde::{Deserialize, Serialize};
 use std::collections::BTreeMap;
 use std::hash::BuildHasher;

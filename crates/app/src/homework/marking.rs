@@ -3,13 +3,13 @@
 use super::matching::{self, Basis, Match};
 use super::responses::{Answer, Fingerprint, ItemId, Response, Responses, Wording};
 use super::{HandIn, TestKeys, earlier_tasks};
-use crate::app::PlayedLesson;
-use crate::app::course::exam::exam_lessons;
-use crate::app::lesson::task::Graded;
-use crate::lesson::task::Ending;
-use crate::lesson::{Catalogue, Entry, LessonError, Syllabus, Task};
-use crate::share::read_event;
-use crate::sim::{Restrictions, World};
+use crate::PlayedLesson;
+use crate::course::exam::exam_lessons;
+use crate::lesson::task::Graded;
+use lesson::share::read_event;
+use lesson::task::Ending;
+use lesson::{Catalogue, Entry, LessonError, Syllabus, Task};
+use sim::{Restrictions, World};
 use std::cell::OnceCell;
 use std::collections::BTreeMap;
 
@@ -113,7 +113,7 @@ impl AnswerKey {
     }
 
     /// The key for a course's own lessons. A preview may have one with an error, which is left out.
-    pub(in crate::app) fn of_own_lessons(catalogue: Catalogue) -> Self {
+    pub(crate) fn of_own_lessons(catalogue: Catalogue) -> Self {
         let own = catalogue.homework().filter(|entry| entry.is_own() && entry.graded_count() > 0);
         let lessons = own.filter_map(|entry| KeyLesson::play(catalogue, entry).ok()?).collect();
         AnswerKey { catalogue, lessons, tests: TestKeys::default() }
@@ -172,7 +172,7 @@ impl AnswerKey {
         }
     }
 
-    pub(in crate::app) fn mark_lessons(&self, responses: &Responses) -> Marks {
+    pub(crate) fn mark_lessons(&self, responses: &Responses) -> Marks {
         let mut marks = Marks::default();
         let matching::Matches { matches, mut unmatched } = matching::find(&self.lessons, responses);
         for (index, lesson) in self.lessons().iter().enumerate() {

@@ -1,8 +1,8 @@
 //! What a student answered in the lessons: the chosen options, and the runs that solved the tasks.
 
-use crate::app::PlayedLesson;
-use crate::app::lesson::task::Graded;
-use crate::lesson::{Catalogue, Inline, Item};
+use crate::PlayedLesson;
+use crate::lesson::task::Graded;
+use lesson::{Catalogue, Inline, Item};
 use serde::{Deserialize, Serialize};
 use std::collections::BTreeMap;
 use std::rc::Rc;
@@ -10,7 +10,7 @@ use std::rc::Rc;
 /// An answer to a question or task.
 #[derive(Clone, Debug, PartialEq, Eq, Serialize, Deserialize)]
 #[serde(rename_all = "kebab-case")]
-pub(in crate::app) enum Answer {
+pub(crate) enum Answer {
     /// The student chose to skip the item, or asked to be shown.
     Skipped,
     /// The index of an option, in the order of the lesson's source.
@@ -21,7 +21,7 @@ pub(in crate::app) enum Answer {
 
 /// Identifies a question or task within its lesson.
 #[derive(Clone, Copy, Debug, PartialEq, Eq, Serialize, Deserialize)]
-pub(in crate::app) struct ItemId {
+pub(crate) struct ItemId {
     /// The position among the lesson's questions and tasks, from 0.
     pub position: u32,
     /// The checksum of its wording. Only a course's own lessons have one, because only they are edited during a term.
@@ -31,7 +31,7 @@ pub(in crate::app) struct ItemId {
 
 /// What else recognizes an item of a course's own lesson after an edit.
 #[derive(Clone, Debug, PartialEq, Eq, Serialize, Deserialize)]
-pub(in crate::app) struct Fingerprint {
+pub(crate) struct Fingerprint {
     /// The id that the author has given it.
     #[serde(default, skip_serializing_if = "Option::is_none")]
     pub id: Option<String>,
@@ -49,7 +49,7 @@ pub(in crate::app) struct Fingerprint {
 
 /// The first and the latest answer to a question or task.
 #[derive(Clone, Debug, PartialEq, Eq, Serialize, Deserialize)]
-pub(in crate::app) struct Response {
+pub(crate) struct Response {
     pub item: ItemId,
     /// Built-in lessons and earlier releases have none.
     #[serde(default, skip_serializing_if = "Option::is_none")]
@@ -75,7 +75,7 @@ impl Response {
 
 /// The responses in each lesson, by slug.
 #[derive(Clone, Debug, Default, PartialEq, Eq, Serialize, Deserialize)]
-pub(in crate::app) struct Responses(BTreeMap<String, Vec<Response>>);
+pub(crate) struct Responses(BTreeMap<String, Vec<Response>>);
 
 impl Responses {
     pub(crate) fn is_empty(&self) -> bool {
@@ -125,7 +125,7 @@ impl Responses {
 pub(super) static CRC: crc::Crc<u32> = crc::Crc::<u32>::new(&crc::CRC_32_ISO_HDLC);
 
 /// The checksum of some texts in a row.
-pub(in crate::app) fn checksum(texts: impl IntoIterator<Item = impl AsRef<str>>) -> u32 {
+pub(crate) fn checksum(texts: impl IntoIterator<Item = impl AsRef<str>>) -> u32 {
     let mut digest = CRC.digest();
     for text in texts {
         digest.update(text.as_ref().as_bytes());
@@ -163,7 +163,7 @@ impl PlayedLesson {
     }
 
     /// The position of a question or task among the lesson's.
-    pub(in crate::app) fn position(&self, place: Graded) -> Option<u32> {
+    pub(crate) fn position(&self, place: Graded) -> Option<u32> {
         (0..).zip(self.graded()).find(|(_, other)| *other == place).map(|(position, _)| position)
     }
 
@@ -189,12 +189,7 @@ impl PlayedLesson {
     }
 
     /// Returns the response of a student who gives only this answer.
-    pub(in crate::app) fn response(
-        &self,
-        catalogue: Catalogue,
-        place: Graded,
-        answer: Answer,
-    ) -> Option<Response> {
+    pub(crate) fn response(&self, catalogue: Catalogue, place: Graded, answer: Answer) -> Option<Response> {
         let (item, fingerprint) = self.identify(catalogue, place)?;
         Some(Response { item, fingerprint, first: answer.clone(), latest: answer })
     }

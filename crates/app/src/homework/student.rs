@@ -14,7 +14,7 @@ pub struct Student {
 
 impl Student {
     /// The longest name or number, in characters.
-    pub(crate) const LENGTH_MAX: usize = 100;
+    pub const LENGTH_MAX: usize = 100;
 
     /// Creates a student. Surrounding spaces are dropped.
     pub fn new(name: &str, number: &str) -> Self {

@@ -1,6 +1,6 @@
 //! The right answers of final tests. Generating a test takes most of the time of marking a file, so threads can share the work.
 
-use crate::app::exam;
+use crate::exam;
 use std::collections::BTreeMap;
 use std::sync::{Arc, Mutex, OnceLock};
 

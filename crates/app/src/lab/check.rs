@@ -1,15 +1,15 @@
 //! Sends the student's code to the worker, and shows the runs that fail.
 
 use super::{Lab, LabTab};
-use crate::app::{Effect, Page, Problem};
-use crate::check::lab::{Grade, LabReport, Requirement, diagnose};
-use crate::protocol::Setup;
-use crate::protocol::script::{Config, limits};
-use crate::share::{Run, parse_packed, write_packed};
-use crate::sim::History;
-use crate::text::Terms;
-use crate::tools::{WorkerRequest, lab::parse_report};
+use crate::{Effect, Page, Problem};
+use check::lab::{Grade, LabReport, Requirement, diagnose};
+use lesson::share::{Run, parse_packed, write_packed};
+use protocol::Setup;
+use protocol::script::{Config, limits};
+use sim::History;
 use std::rc::Rc;
+use text::Terms;
+use tools::{WorkerRequest, lab::parse_report};
 
 /// The state of the latest check.
 #[derive(Clone, Debug, Default)]
@@ -150,7 +150,7 @@ impl Lab {
             known.cloned().or_else(unpacked)
         };
         let Some(latest) = parse_report(text).and_then(|latest| latest.map(unpack)) else {
-            return self.handle_failure(id, &crate::text::say("lab-too-slow", &[]));
+            return self.handle_failure(id, &text::say("lab-too-slow", &[]));
         };
         let stage = config.program().stage();
         let grade = latest.grade();
@@ -194,7 +194,7 @@ impl Lab {
     }
 
     /// Whether playback has reached a failing run's first wrong step, or its end.
-    pub(in crate::app) fn is_at_stop(&self, history: &History) -> bool {
+    pub(crate) fn is_at_stop(&self, history: &History) -> bool {
         let wrong = self.checks.shown.and_then(|(_, step)| self.replayed_position(step, history));
         wrong.is_some_and(|wrong| [wrong, history.line().len() - 1].contains(&history.position()))
     }

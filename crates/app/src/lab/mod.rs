@@ -9,17 +9,17 @@ mod replay;
 pub(super) mod view;
 
 use super::{Context, Effect, Page, Problem, Sandbox, Session};
-use crate::lesson::Catalogue;
-use crate::protocol::Setup;
-use crate::protocol::script::{Config, LabStage, limits};
-use crate::scene::lab::sample_ballot;
-use crate::share::Run;
-use crate::sim::History;
-use crate::text::{Terms, say};
 use check::Checks;
+use lesson::Catalogue;
+use lesson::share::Run;
+use protocol::Setup;
+use protocol::script::{Config, LabStage, limits};
 use record::LabRecord;
 use replay::Replay;
+use scene::lab::sample_ballot;
+use sim::History;
 use std::rc::Rc;
+use text::{Terms, say};
 
 /// The number of hints for each stage. The solution is offered after them.
 const HINTS: usize = 3;
@@ -34,7 +34,7 @@ pub enum LabAction {
     /// Cancels the check.
     Cancel,
     /// Shows the run that fails a requirement, at its first wrong step.
-    Show(crate::check::lab::Requirement),
+    Show(::check::lab::Requirement),
     /// Starts an empty run of the code.
     StepByHand,
     /// Chooses what is shown below the stage.
@@ -128,7 +128,7 @@ impl Page {
     }
 
     /// Makes the calls from which the stage gets the size of its cards, so that rendering finds them in the cache.
-    pub(in crate::app) fn measure_lab_cards(&self) {
+    pub(crate) fn measure_lab_cards(&self) {
         if let Some(config) = self.script() {
             sample_ballot(config);
         }

@@ -1,7 +1,7 @@
 //! The student's saved work in the lab.
 
-use crate::lesson::Catalogue;
-use crate::protocol::script::LabStage;
+use lesson::Catalogue;
+use protocol::script::LabStage;
 use serde::{Deserialize, Serialize};
 use std::collections::{BTreeMap, BTreeSet};
 
@@ -80,12 +80,12 @@ impl LabRecord {
     }
 
     /// Whether the student saw a stage's solution before passing it.
-    pub(crate) fn has_shown_solution(&self, stage: LabStage) -> bool {
+    pub fn has_shown_solution(&self, stage: LabStage) -> bool {
         self.work(stage).is_some_and(|work| work.solution_shown)
     }
 
     /// The student's code for a stage, if it differs from the starting code.
-    pub(crate) fn written(&self, stage: LabStage) -> Option<&str> {
+    pub fn written(&self, stage: LabStage) -> Option<&str> {
         self.work(stage)?.code.as_deref()
     }
 

@@ -1,11 +1,11 @@
 //! Replays the open run's schedule on edited code, so that the stage shows what the edit changes.
 
 use super::Lab;
-use crate::app::{Effect, Page, Sandbox, Session};
-use crate::protocol::Setup;
-use crate::protocol::script::limits;
-use crate::share::Run;
-use crate::sim::{History, transpose};
+use crate::{Effect, Page, Sandbox, Session};
+use lesson::share::Run;
+use protocol::Setup;
+use protocol::script::limits;
+use sim::{History, transpose};
 use std::rc::Rc;
 
 /// The most steps that are replayed after a keystroke.

@@ -1,14 +1,14 @@
 //! What the lab's page shows, as plain data.
 
 use super::{HINTS, Lab, LabTab};
-use crate::app::{Context, Page};
-use crate::check::lab::{Grade, Requirement, Status, first_error};
-use crate::protocol::script::LabStage;
-use crate::scene::StepGroup;
-use crate::scene::lab::{FailureView, coverage, failure_view, lines_run, requirement_text};
-use crate::text::Label as _;
-use crate::text::{say, script_error, script_warnings};
+use crate::{Context, Page};
+use check::lab::{Grade, Requirement, Status, first_error};
+use protocol::script::LabStage;
+use scene::StepGroup;
+use scene::lab::{FailureView, coverage, failure_view, lines_run, requirement_text};
 use std::rc::Rc;
+use text::Label as _;
+use text::{say, script_error, script_warnings};
 
 /// The lab's left pane.
 #[derive(Clone, Debug, PartialEq)]
@@ -21,7 +21,7 @@ pub struct LabView {
     /// The stages whose solution has been shown.
     pub solutions_shown: Vec<LabStage>,
     /// Whether showing the solution would cost this stage's point.
-    pub(crate) is_point_at_stake: bool,
+    pub is_point_at_stake: bool,
     /// The text in the editor.
     pub source: Rc<str>,
     /// Whether it is the student's own code, which is saved.
@@ -88,14 +88,14 @@ pub fn stage_title(stage: LabStage) -> String {
 
 impl Lab {
     /// The lab's name and the stage's title, if the lab is open. A whole program from a link belongs to no stage.
-    pub(crate) fn trail(&self, page: &Page) -> Option<Vec<String>> {
+    pub fn trail(&self, page: &Page) -> Option<Vec<String>> {
         let editor = self.editor(page)?;
         let stage = Some(editor.stage()).filter(|stage| editor.is_own || *stage != LabStage::Whole);
         Some([say("lab-title", &[])].into_iter().chain(stage.map(stage_title)).collect())
     }
 
     /// The lab's left pane, if the lab is open.
-    pub(crate) fn view(&self, Context { page, catalogue, .. }: Context<'_>) -> Option<LabView> {
+    pub fn view(&self, Context { page, catalogue, .. }: Context<'_>) -> Option<LabView> {
         let editor = self.editor(page)?;
         let world = page.session()?.history.world();
         let stage = editor.stage();
@@ -123,7 +123,7 @@ impl Lab {
     }
 
     /// The lines in the editor that the last steps ran. Empty if the run is of an earlier text.
-    pub(crate) fn lines(&self, page: &Page, group: Option<StepGroup<'_>>) -> Vec<u32> {
+    pub fn lines(&self, page: &Page, group: Option<StepGroup<'_>>) -> Vec<u32> {
         let is_current =
             self.editor(page).is_some_and(|editor| editor.typed.program() == editor.running.program());
         let Some(group) = group.filter(|_| is_current) else { return Vec::new() };
@@ -136,7 +136,7 @@ impl Lab {
     }
 
     /// The verdicts of the latest check, if the lab is open.
-    pub(crate) fn verdicts(&self, page: &Page) -> Option<VerdictsView> {
+    pub fn verdicts(&self, page: &Page) -> Option<VerdictsView> {
         let checks = &self.checks;
         let editor = self.editor(page)?;
         let (checked, report) = checks.latest()?;

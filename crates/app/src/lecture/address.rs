@@ -1,6 +1,6 @@
 //! The addresses of lectures and of their slides.
 
-use crate::lesson::{Deck, decks};
+use lesson::{Deck, decks};
 use std::fmt;
 use std::rc::Rc;
 
@@ -22,7 +22,7 @@ pub enum LectureKey {
 }
 
 impl LectureKey {
-    pub(crate) fn introduction() -> Self {
+    pub fn introduction() -> Self {
         LectureKey::Named(INTRODUCTION.to_owned())
     }
 
@@ -34,7 +34,7 @@ impl LectureKey {
 
 /// A slide within an item.
 #[derive(Clone, Copy, Debug, Default, PartialEq, Eq, PartialOrd, Ord)]
-pub(crate) struct Cue {
+pub struct Cue {
     /// The stop of a lesson or run, counted from the item's start, or the move of a comparison.
     pub step: usize,
     /// Whether the answer is shown, if that takes a press of its own.
@@ -45,7 +45,7 @@ pub(crate) struct Cue {
 #[derive(Clone, Copy, Debug, Default, PartialEq, Eq)]
 pub struct Bookmark {
     /// The title slide is item 0. In an address this is the item's number, and elsewhere its position.
-    pub(crate) item: usize,
+    pub item: usize,
     pub(crate) cue: Cue,
     /// The screenful, if the slide's text needs several.
     pub(crate) page: usize,
@@ -54,12 +54,12 @@ pub struct Bookmark {
 }
 
 impl Bookmark {
-    pub(crate) fn new(item: usize, step: usize) -> Self {
+    pub fn new(item: usize, step: usize) -> Self {
         Bookmark { item, cue: Cue { step, is_answered: false }, ..Bookmark::default() }
     }
 
     /// The title slide of the short route.
-    pub(crate) fn short() -> Self {
+    pub fn short() -> Self {
         Bookmark { is_short: true, ..Bookmark::default() }
     }
 }
@@ -101,7 +101,7 @@ impl LectureRoute {
         })
     }
 
-    pub(crate) fn key(&self) -> Option<&LectureKey> {
+    pub fn key(&self) -> Option<&LectureKey> {
         match self {
             LectureRoute::List => None,
             LectureRoute::Outline(key) | LectureRoute::Slide(key, _) => Some(key),

@@ -1,9 +1,9 @@
 //! What the player adds for the beats of a construction.
 
 use super::Lectures;
-use crate::app::construction::{Attempt, AttemptView, BeatView, ConstructionAction, StageLink};
-use crate::app::{Context, Effect, Page, Route};
-use crate::sim::History;
+use crate::construction::{Attempt, AttemptView, BeatView, ConstructionAction, StageLink};
+use crate::{Context, Effect, Page, Route};
+use sim::History;
 
 impl Lectures {
     /// The beat on the screen. A move by hand leaves it for the ordinary page of its run.
@@ -28,7 +28,7 @@ impl Lectures {
     }
 
     /// Opens a stage of the current beat's construction in the sandbox.
-    pub(in crate::app) fn begin_attempt(&mut self, stage: usize, run: Option<History>) -> Option<Effect> {
+    pub(crate) fn begin_attempt(&mut self, stage: usize, run: Option<History>) -> Option<Effect> {
         let (attempt, effect) = Attempt::begin(&self.player()?.item().beat()?.construction, stage, run)?;
         self.attempt = Some(attempt);
         Some(effect)
@@ -58,14 +58,14 @@ impl Lectures {
     }
 
     /// The stage that lists the open lesson.
-    pub(crate) fn stage_link(&self, context: Context<'_>) -> Option<StageLink> {
+    pub fn stage_link(&self, context: Context<'_>) -> Option<StageLink> {
         let lesson = &context.page.shown_lesson()?.played.lesson;
         let is_standalone = context.catalogue.is_in_course(&lesson.slug) || context.presentation.is_framed;
         self.places.way_back(lesson.deck.filter(|_| !is_standalone)?, &lesson.slug)
     }
 
     /// The stage that the next step returns to, at the end of a lesson that was opened from there.
-    pub(in crate::app) fn stage_after_case(&self, context: Context<'_>) -> Option<StageLink> {
+    pub(crate) fn stage_after_case(&self, context: Context<'_>) -> Option<StageLink> {
         let page = context.page.shown_lesson()?;
         let is_at_end = page.is_on_path() && page.stop == page.played.last_stop() && !page.is_to_be_told();
         let is_case = self.case.as_ref() == Some(&page.played.lesson.slug);

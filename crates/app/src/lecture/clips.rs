@@ -2,12 +2,12 @@
 
 use super::item::describe;
 use super::{LectureKey, Lectures, Offer};
-use crate::app::construction::BeatView;
-use crate::app::{Context, Effect, LessonPage, Problem, Section};
-use crate::lesson::lecture::{Lecture, LectureItem, Setting, Show, Subject};
-use crate::share::{LinkTooLong, OWN};
-use crate::text::{Label as _, say};
-use crate::tools::drafts;
+use crate::construction::BeatView;
+use crate::{Context, Effect, LessonPage, Problem, Section};
+use lesson::lecture::{Lecture, LectureItem, Setting, Show, Subject};
+use lesson::share::{LinkTooLong, OWN};
+use text::{Label as _, say};
+use tools::drafts;
 
 /// A way to add the open page.
 #[derive(Clone, Copy, Debug, PartialEq)]

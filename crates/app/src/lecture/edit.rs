@@ -3,8 +3,8 @@
 use super::excerpt::Pace;
 use super::typing::Field;
 use super::views::ItemView;
-use crate::lesson::lecture::LectureItem;
-use crate::lesson::pictures::Mention;
+use lesson::lecture::LectureItem;
+use lesson::pictures::Mention;
 use std::ops::RangeInclusive;
 use std::rc::Rc;
 

@@ -7,12 +7,12 @@ use super::item::Material;
 use super::played::PlayedLecture;
 use super::typing::{Field, with_typed_text};
 use super::{LectureAction, LectureDialog, Lectures};
-use crate::app::{Context, Effect, Problem};
-use crate::lesson::lecture::{Lecture, LectureItem, OwnChoice, OwnQuestion, Setting, Show, Subject};
-use crate::lesson::{Catalogue, LENGTH_MAX};
-use crate::protocol::saturating_u32;
-use crate::text::say;
+use crate::{Context, Effect, Problem};
+use lesson::lecture::{Lecture, LectureItem, OwnChoice, OwnQuestion, Setting, Show, Subject};
+use lesson::{Catalogue, LENGTH_MAX};
+use protocol::saturating_u32;
 use std::rc::Rc;
+use text::say;
 
 const UNDO_MAX: usize = 100;
 
@@ -194,15 +194,15 @@ impl Lectures {
     }
 
     /// The latest change that the page shows: one to the open outline, or a removal from the list.
-    pub(crate) fn undoable_revision(&self, context: Context<'_>) -> Option<usize> {
-        let crate::app::Section::Lectures(route) = context.page.section()? else { return None };
+    pub fn undoable_revision(&self, context: Context<'_>) -> Option<usize> {
+        let crate::Section::Lectures(route) = context.page.section()? else { return None };
         self.revisions.iter().rposition(|revision| match route.key() {
             Some(key) => *key == LectureKey::Saved(revision.id.clone()),
             None => self.saved.get(&revision.id).is_none(),
         })
     }
 
-    pub(in crate::app) fn undo(&mut self, context: Context<'_>) {
+    pub(crate) fn undo(&mut self, context: Context<'_>) {
         let Some(index) = self.undoable_revision(context) else { return };
 
         let revision = Rc::make_mut(&mut self.revisions).remove(index);

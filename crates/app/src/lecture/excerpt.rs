@@ -1,13 +1,13 @@
 //! Makes a lesson of an item, so that the presenter, the votes and *What if…* need to know nothing about lectures.
 
 use super::address::Cue;
-use crate::app::{LessonPage, PlayedLesson, Session};
-use crate::lesson::{Block, Inline, Item, Lesson, LessonRun, Part, Stop, Verdict};
-use crate::protocol::Map;
-use crate::sim::History;
-use crate::text::Terms;
+use crate::{LessonPage, PlayedLesson, Session};
+use lesson::{Block, Inline, Item, Lesson, LessonRun, Part, Stop, Verdict};
+use protocol::Map;
+use sim::History;
 use std::ops::RangeInclusive;
 use std::rc::Rc;
+use text::Terms;
 
 /// How far one press goes.
 #[derive(Clone, Copy, Debug, Default, PartialEq, strum::EnumString, strum::IntoStaticStr)]

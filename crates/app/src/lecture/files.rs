@@ -4,12 +4,12 @@ use super::address::{LectureKey, LectureRoute};
 use super::item::describe;
 use super::played::PlayedLecture;
 use super::{Lectures, NewPicture};
-use crate::app::{Context, Effect, Problem};
-use crate::lesson::lecture::Lecture;
-use crate::lesson::lecture::addresses::{matching_files, redirected};
-use crate::lesson::{Catalogue, Destination};
-use crate::protocol::saturating_u32;
-use crate::text::say;
+use crate::{Context, Effect, Problem};
+use lesson::lecture::Lecture;
+use lesson::lecture::addresses::{matching_files, redirected};
+use lesson::{Catalogue, Destination};
+use protocol::saturating_u32;
+use text::say;
 
 /// A lecture among several files.
 #[derive(Clone, Debug, PartialEq)]
@@ -45,7 +45,7 @@ fn with_pictures(source: &str, path: &str, pictures: &[NewPicture]) -> (String, 
 
 impl Lectures {
     /// Saves a lecture from a file, and opens its outline.
-    pub(in crate::app) fn import(&mut self, source: &str) -> Vec<Effect> {
+    pub(crate) fn import(&mut self, source: &str) -> Vec<Effect> {
         if let Err(error) = Lecture::parse(source) {
             return vec![Effect::Fail(Problem::Refused(describe(&error)))];
         }

@@ -4,22 +4,22 @@ use super::ItemView;
 use super::address::{Cue, LectureKey, LectureRoute};
 use super::excerpt::{Excerpt, Pace, cues};
 use super::reference::{Cited, locate, step_range};
-use crate::app::construction::PlayedBeat;
-use crate::app::lesson::cache::Library;
-use crate::app::{Page, PlayedLesson, Route, Sandbox, Section};
-use crate::lesson::construction::Construction;
-use crate::lesson::lecture::{LectureItem, Located, Setting, Show, Subject};
-use crate::lesson::pictures::mentions;
-use crate::lesson::{Block, Inline, Item, LessonError};
-use crate::protocol::{Map, NodeId, Setup, saturating_u32};
-use crate::scene::step_names;
-use crate::text::say;
+use crate::construction::PlayedBeat;
+use crate::lesson::cache::Library;
+use crate::{Page, PlayedLesson, Route, Sandbox, Section};
+use lesson::construction::Construction;
+use lesson::lecture::{LectureItem, Located, Setting, Show, Subject};
+use lesson::pictures::mentions;
+use lesson::{Block, Inline, Item, LessonError};
+use protocol::{Map, NodeId, Setup, saturating_u32};
+use scene::step_names;
 use std::ops::RangeInclusive;
 use std::rc::Rc;
+use text::say;
 
 /// The page on which an item is shown.
 #[derive(Debug)]
-pub(crate) enum Venue {
+pub enum Venue {
     Lesson(Rc<PlayedLesson>),
     Sandbox(Box<Sandbox>),
     /// A page without a run, such as a comparison.
@@ -30,7 +30,7 @@ pub(crate) enum Venue {
 
 /// What an item is made from.
 #[derive(Debug)]
-pub(crate) enum Material {
+pub enum Material {
     Title,
     Text,
     Question,
@@ -54,13 +54,13 @@ pub(crate) enum Material {
 
 impl Material {
     /// Whether the lecturer can add text and questions to it.
-    pub(crate) fn has_room_for_text(&self) -> bool {
+    pub fn has_room_for_text(&self) -> bool {
         !matches!(self, Self::Sandbox | Self::Comparison(..) | Self::Measurement | Self::Page | Self::Beat)
     }
 }
 
 #[derive(Debug)]
-pub(crate) struct PlayedItem {
+pub struct PlayedItem {
     pub title: String,
     pub material: Material,
     pub venue: Venue,
@@ -117,7 +117,7 @@ impl PlayedItem {
     }
 
     /// The cluster of the item's own run.
-    pub(crate) fn setup(&self) -> Option<&Setup> {
+    pub fn setup(&self) -> Option<&Setup> {
         match &self.venue {
             _ if matches!(self.material, Material::Proof) => None,
             Venue::Lesson(played) => played.lesson.has_cluster().then_some(&played.lesson.setup),
@@ -126,7 +126,7 @@ impl PlayedItem {
         }
     }
 
-    pub(crate) fn offers(&self, view: ItemView) -> bool {
+    pub fn offers(&self, view: ItemView) -> bool {
         match self.venue {
             Venue::Section(_) | Venue::Beat(_) => false,
             // The proof would hide the controls. It can be the next item.
@@ -136,7 +136,7 @@ impl PlayedItem {
     }
 
     /// The style sheets' name for a slide with a layout of its own.
-    pub(crate) fn slide_class(&self) -> Option<&'static str> {
+    pub fn slide_class(&self) -> Option<&'static str> {
         match self.material {
             Material::Title => Some("title-slide"),
             Material::Picture => Some("picture-slide"),
@@ -155,12 +155,12 @@ impl PlayedItem {
         items.filter(|item| matches!(item, Item::Ask(_))).count()
     }
 
-    pub(crate) fn error(&self) -> Option<&LessonError> {
+    pub fn error(&self) -> Option<&LessonError> {
         self.errors.first()
     }
 
     /// The line below the title in an outline.
-    pub(crate) fn description(&self) -> String {
+    pub fn description(&self) -> String {
         let number = |name: &'static str, value: usize| (name, saturating_u32(value).into());
         match &self.material {
             _ if let Some(error) = self.error() => error.message.clone(),
@@ -436,7 +436,7 @@ fn section_item(
     }
 }
 
-pub(crate) fn describe(error: &LessonError) -> String {
+pub fn describe(error: &LessonError) -> String {
     say(
         "lecture-error",
         &[("line", error.line.to_string().into()), ("message", error.message.as_str().into())],

@@ -10,15 +10,15 @@ mod edit;
 mod editing;
 mod excerpt;
 mod files;
-pub(crate) mod item;
-pub(crate) mod played;
+pub mod item;
+pub mod played;
 pub(crate) mod player;
-pub(crate) mod reference;
+pub mod reference;
 mod privacy;
 mod report;
 mod saved;
 mod single_slide;
-pub(crate) mod sources;
+pub mod sources;
 mod turning;
 mod typing;
 mod views;
@@ -30,7 +30,7 @@ pub use excerpt::Pace;
 pub use files::LectureFile;
 pub use played::LectureChecker;
 pub use saved::SavedLectures;
-pub(in crate::app) use single_slide::question_link;
+pub(crate) use single_slide::question_link;
 pub use typing::Field;
 pub use views::ItemView;
 
@@ -40,18 +40,18 @@ use super::{
     CheckAction, Context, Effect, ExportFormat, Jump, Navigation, Page, Playback, PlayedLesson,
     PresentationAction, Request, Section,
 };
-use crate::app::Route;
-use crate::lesson::Item;
-use crate::lesson::lecture::Lecture;
-use crate::lesson::public::SpeakerNotes;
-use crate::protocol::Map;
-use crate::share::{OWN, public_source};
-use crate::text::{current_language, say};
+use crate::Route;
 use address::SLUG_PREFIX;
 use edit::Revision;
+use lesson::Item;
+use lesson::lecture::Lecture;
+use lesson::public::SpeakerNotes;
+use lesson::share::{OWN, public_source};
 use played::PlayedLecture;
 use player::Player;
+use protocol::Map;
 use std::rc::Rc;
+use text::{current_language, say};
 
 #[derive(Clone, Debug, PartialEq)]
 pub enum LectureAction {
@@ -96,7 +96,7 @@ pub enum Direction {
 }
 
 impl Direction {
-    pub(in crate::app) fn step(self) -> Request {
+    pub(crate) fn step(self) -> Request {
         match self {
             Direction::Forward => Playback::Step.into(),
             Direction::Back => Jump::Back.into(),
@@ -126,13 +126,13 @@ pub enum Printout {
 
 /// The button beside a notice.
 #[derive(Clone, Debug)]
-pub(crate) enum Offer {
+pub enum Offer {
     Undo,
     Outline(LectureKey),
 }
 
 #[derive(Clone, Debug, Default)]
-pub(crate) struct Lectures {
+pub struct Lectures {
     pub saved: SavedLectures,
     pub dialog: Option<LectureDialog>,
     pub printout: Printout,
@@ -162,7 +162,7 @@ impl PlayedLesson {
     }
 
     /// Whether a part of an item is a question that the lecturer has added. Those bear the item's title.
-    pub(crate) fn is_own_question(&self, part: usize) -> bool {
+    pub fn is_own_question(&self, part: usize) -> bool {
         self.lesson.parts.get(part).is_some_and(|part| {
             part.title == self.lesson.title && matches!(part.items.first(), Some(Item::Ask(_)))
         })
@@ -219,11 +219,11 @@ impl Lectures {
     }
 
     /// The lecture that the page shows or outlines.
-    pub(crate) fn open(&self, context: Context<'_>) -> Option<&Rc<PlayedLecture>> {
+    pub fn open(&self, context: Context<'_>) -> Option<&Rc<PlayedLecture>> {
         self.open.as_ref().filter(|open| self.wanted(context).as_ref() == Some(&open.key))
     }
 
-    pub(crate) fn selected(&self, context: Context<'_>) -> usize {
+    pub fn selected(&self, context: Context<'_>) -> usize {
         self.selected.min(self.open(context).map_or(0, |lecture| lecture.items.len() - 1))
     }
 
@@ -232,7 +232,7 @@ impl Lectures {
         Effect::Notify(notice)
     }
 
-    pub(crate) fn offer_beside(&self, shown: &str) -> Option<&Offer> {
+    pub fn offer_beside(&self, shown: &str) -> Option<&Offer> {
         let (notice, offer) = self.offer.as_ref()?;
         (notice == shown).then_some(offer)
     }
@@ -293,7 +293,7 @@ impl Lectures {
     }
 
     /// Takes over the lectures as storage has them.
-    pub(in crate::app) fn replace_saved(&mut self, text: &str) -> Option<Effect> {
+    pub(crate) fn replace_saved(&mut self, text: &str) -> Option<Effect> {
         let Lectures { saved, revisions, .. } = self;
         let before = std::mem::replace(saved, SavedLectures::of(text));
         // Undo must not erase what another tab has written since.

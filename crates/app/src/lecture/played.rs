@@ -2,16 +2,16 @@
 
 use super::address::{Bookmark, LectureKey, LectureRoute};
 use super::item::{Material, PlayedItem, describe};
-use crate::app::LessonCache;
-use crate::app::construction::PlayedBeat;
-use crate::app::lesson::cache::Library;
-use crate::lesson::construction::Construction;
-use crate::lesson::lecture::{Lecture, LectureItem};
-use crate::lesson::{Catalogue, Deck, LessonError, Syllabus};
-use crate::protocol::saturating_u32;
-use crate::text::{current_language, say};
-use crate::tools::drafts;
+use crate::LessonCache;
+use crate::construction::PlayedBeat;
+use crate::lesson::cache::Library;
+use lesson::construction::Construction;
+use lesson::lecture::{Lecture, LectureItem};
+use lesson::{Catalogue, Deck, LessonError, Syllabus};
+use protocol::saturating_u32;
 use std::rc::Rc;
+use text::{current_language, say};
+use tools::drafts;
 
 const SLIDES_MAX: usize = 2_000;
 /// For an item whose time is not given.
@@ -19,7 +19,7 @@ const SLIDES_PER_MINUTE: usize = 3;
 const MINUTES_PER_VOTE: usize = 3;
 
 #[derive(Clone, Debug)]
-pub(crate) struct PlayedLecture {
+pub struct PlayedLecture {
     pub key: LectureKey,
     /// The key under which it opens in any browser, without its notes. There is none if it is too long for a link.
     pub public_key: Option<LectureKey>,
@@ -37,22 +37,22 @@ pub(crate) struct PlayedLecture {
 }
 
 impl PlayedLecture {
-    pub(crate) fn title(&self) -> &str {
+    pub fn title(&self) -> &str {
         self.construction().map_or(&self.items[0].title, |construction| construction.title)
     }
 
     /// The construction that it is made from. It then has no title slide.
-    pub(crate) fn construction(&self) -> Option<&Rc<Construction>> {
+    pub fn construction(&self) -> Option<&Rc<Construction>> {
         let beat = self.items[0].beat()?;
         Some(&beat.construction)
     }
 
     /// An item as it is written. The title slide has none.
-    pub(crate) fn written(&self, item: usize) -> Option<&LectureItem> {
+    pub fn written(&self, item: usize) -> Option<&LectureItem> {
         self.file.items.get(item.checked_sub(1)?)
     }
 
-    pub(crate) fn minutes(&self, item: usize) -> u32 {
+    pub fn minutes(&self, item: usize) -> u32 {
         let played = &self.items[item];
         let for_votes = played.votes() * MINUTES_PER_VOTE;
         let estimate = saturating_u32(match played.material {
@@ -68,7 +68,7 @@ impl PlayedLecture {
         (0..item).map(|earlier| self.minutes(earlier)).sum()
     }
 
-    pub(crate) fn slides(&self) -> Vec<Bookmark> {
+    pub fn slides(&self) -> Vec<Bookmark> {
         let mut slides = Vec::new();
         for (item, played) in self.items.iter().enumerate() {
             slides.extend(played.cues.iter().map(|&cue| Bookmark { item, cue, ..Bookmark::default() }));
@@ -77,13 +77,13 @@ impl PlayedLecture {
     }
 
     /// The number of the slide at or before a place, from 1.
-    pub(crate) fn slide_number(&self, place: Bookmark) -> usize {
+    pub fn slide_number(&self, place: Bookmark) -> usize {
         let earlier: usize = self.items[..place.item].iter().map(|item| item.cues.len()).sum();
         earlier + self.items[place.item].cues.partition_point(|cue| *cue <= place.cue).max(1)
     }
 
     /// States the planned time and the number of slides.
-    pub(crate) fn length(&self) -> String {
+    pub fn length(&self) -> String {
         let slides = saturating_u32(self.slides().len());
         let length =
             say("lecture-length", &[("minutes", self.total_minutes().into()), ("slides", slides.into())]);
@@ -94,12 +94,12 @@ impl PlayedLecture {
         say("lecture-lengths", &[("length", length.into()), ("minutes", minutes.into())])
     }
 
-    pub(crate) fn total_minutes(&self) -> u32 {
+    pub fn total_minutes(&self) -> u32 {
         self.minutes_before(self.items.len())
     }
 
     /// The address of an item.
-    pub(crate) fn route(&self, item: usize) -> LectureRoute {
+    pub fn route(&self, item: usize) -> LectureRoute {
         LectureRoute::Slide(self.shown_key().clone(), self.address_of(Bookmark::new(item, 0)))
     }
 
@@ -121,7 +121,8 @@ impl PlayedLecture {
     }
 
     /// Returns the lecture without its optional items.
-    pub(crate) fn shortened(&self) -> Self {
+    #[must_use]
+    pub fn shortened(&self) -> Self {
         let mut short = PlayedLecture { is_short: true, ..self.clone() };
         for item in (1..self.items.len()).rev() {
             match (self.written(item), self.items[item].beat()) {
@@ -136,7 +137,7 @@ impl PlayedLecture {
     }
 
     /// The key in the page's links to its slides.
-    pub(crate) fn shown_key(&self) -> &LectureKey {
+    pub fn shown_key(&self) -> &LectureKey {
         self.public_key.as_ref().unwrap_or(&self.key)
     }
 

@@ -5,15 +5,15 @@ use super::address::{READY_LECTURES, SLUG_PREFIX};
 use super::excerpt::Excerpt;
 use super::item::{Material, PlayedItem, Venue};
 use super::played::PlayedLecture;
-use crate::app::homework::responses::checksum;
-use crate::app::{LessonPage, Page, PlayedLesson, Sandbox, Session};
-use crate::protocol::saturating_u32;
-use crate::scene::has_exhibits;
-use crate::text::Terms;
+use crate::homework::responses::checksum;
+use crate::{LessonPage, Page, PlayedLesson, Sandbox, Session};
+use protocol::saturating_u32;
+use scene::has_exhibits;
 use std::rc::Rc;
+use text::Terms;
 
 #[derive(Clone, Debug)]
-pub(crate) struct Player {
+pub struct Player {
     pub lecture: Rc<PlayedLecture>,
     /// The slide on the screen, or the one from which a detour began.
     pub place: Bookmark,
@@ -22,16 +22,16 @@ pub(crate) struct Player {
 }
 
 impl Player {
-    pub(crate) fn item(&self) -> &PlayedItem {
+    pub fn item(&self) -> &PlayedItem {
         &self.lecture.items[self.place.item]
     }
 
-    pub(crate) fn counter(&self) -> String {
+    pub fn counter(&self) -> String {
         format!("{} / {}", self.lecture.slide_number(self.place), self.lecture.slides().len())
     }
 
     /// The planned time from this slide on, in the lecture that a newcomer follows alone.
-    pub(crate) fn minutes_left(&self) -> Option<u32> {
+    pub fn minutes_left(&self) -> Option<u32> {
         let Bookmark { item, cue, .. } = self.place;
         let cues = &self.item().cues;
         let slides_done = saturating_u32(cues.partition_point(|earlier| *earlier < cue));
@@ -55,12 +55,12 @@ impl Player {
     }
 
     /// The item's page as it was last shown. A detour does not change it.
-    pub(in crate::app) fn kept_page(&self) -> Option<&Page> {
+    pub(crate) fn kept_page(&self) -> Option<&Page> {
         self.pages[self.place.item].as_deref()
     }
 
     /// The runs that the class has made in the live sandboxes of other items.
-    pub(in crate::app) fn other_live_runs(&self) -> impl Iterator<Item = (usize, &Session)> {
+    pub(crate) fn other_live_runs(&self) -> impl Iterator<Item = (usize, &Session)> {
         let others = self.pages.iter().enumerate().filter(|(item, _)| *item != self.place.item);
         others.filter_map(|(item, page)| {
             Some((item, page.as_deref().filter(|page| page.has_changes())?.session()?))

@@ -4,21 +4,21 @@
 use super::Lectures;
 use super::address::{LectureKey, LectureRoute};
 use super::player::Player;
-use crate::app::{Context, PresenterReport};
-use crate::lesson::Catalogue;
-use crate::share::OWN;
-use crate::text::say;
-use crate::tools::drafts;
+use crate::{Context, PresenterReport};
+use lesson::Catalogue;
+use lesson::share::OWN;
+use text::say;
+use tools::drafts;
 
 impl Player {
     /// The address that a tab keeps for a reload. It has the notes, and does not depend on what the browser has saved.
-    pub(in crate::app) fn private_address(&self) -> String {
+    pub(crate) fn private_address(&self) -> String {
         let key = self.lecture.key_with_notes.as_ref().unwrap_or(&self.lecture.key);
         self.route().with_key(key.clone()).to_string()
     }
 
     /// Whether the lecture is part of Paxoscope, and so has nothing private.
-    pub(in crate::app) fn is_built_in(&self, catalogue: Catalogue) -> bool {
+    pub(crate) fn is_built_in(&self, catalogue: Catalogue) -> bool {
         match &self.lecture.key {
             LectureKey::Named(name) => {
                 catalogue.syllabus().is_none_or(|course| course.lecture(name).is_none())
@@ -31,7 +31,7 @@ impl Player {
 
 impl Context<'_> {
     /// Tells the speaker window why notes are missing. The text is empty if none are.
-    pub(crate) fn why_no_notes(&self, player: Option<&Player>, report: &PresenterReport) -> String {
+    pub fn why_no_notes(&self, player: Option<&Player>, report: &PresenterReport) -> String {
         let lesson = self.page.lesson().map(|page| &page.played);
         let name =
             player.map(|player| player.lecture.key.to_string()).or(lesson.map(|it| it.lesson.slug.clone()));
@@ -60,7 +60,7 @@ impl Context<'_> {
 
 impl Lectures {
     /// Returns a route as the address bar shows it.
-    pub(in crate::app) fn public_route(&self, route: LectureRoute) -> LectureRoute {
+    pub(crate) fn public_route(&self, route: LectureRoute) -> LectureRoute {
         // The outline of a saved lecture is its editor, whose address has only an id.
         let is_editor = matches!(route, LectureRoute::Outline(LectureKey::Saved(_)));
         let lecture = self.open.as_ref().filter(|open| route.key() == Some(&open.key) && !is_editor);
@@ -71,7 +71,7 @@ impl Lectures {
     }
 
     /// Reverses [`Self::public_route`], if this browser has the lecture.
-    pub(in crate::app) fn own_route(&self, route: LectureRoute) -> LectureRoute {
+    pub(crate) fn own_route(&self, route: LectureRoute) -> LectureRoute {
         let Some(LectureKey::Linked(code)) = route.key() else { return route };
         let open = self.open.as_ref().filter(|open| open.public_key.as_ref() == route.key());
         let saved =

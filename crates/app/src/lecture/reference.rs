@@ -1,25 +1,23 @@
 //! Finds the lessons, parts and steps that an item refers to.
 
-use crate::app::lesson::cache::Library;
-use crate::app::{PlayedLesson, Problem, Route, Section};
-use crate::lesson::lecture::{
-    LectureItem, Located, Rewording, Setting, Show, Subject, Wording, passages, reworded,
-};
-use crate::lesson::{Anchors, LessonError};
-use crate::protocol::saturating_u32;
-use crate::share::OWN;
-use crate::text::{in_language, languages};
-use crate::tools::drafts;
+use crate::lesson::cache::Library;
+use crate::{PlayedLesson, Problem, Route, Section};
+use lesson::lecture::{LectureItem, Located, Rewording, Setting, Show, Subject, Wording, passages, reworded};
+use lesson::share::OWN;
+use lesson::{Anchors, Entry, LessonError};
+use protocol::saturating_u32;
 use std::ops::RangeInclusive;
 use std::rc::Rc;
+use text::{Language, in_language, languages};
+use tools::drafts;
 
 /// The lesson that an item shows.
 #[derive(Debug)]
-pub(crate) struct Cited {
+pub struct Cited {
     pub whole: Rc<PlayedLesson>,
     source: String,
-    /// The anchors of the parts' titles, in each language that the lesson has.
-    anchors: Vec<Vec<String>>,
+    /// The lesson in each language.
+    translations: Vec<Entry>,
     /// The part at which the lesson's address opens.
     first_part: usize,
     pub wordings: Vec<Wording>,
@@ -100,12 +98,10 @@ impl Library<'_> {
         };
         let missing = || address.line.report(Problem::NoSuchStop { stop, last: whole.last_stop() }.words());
         let first_part = whole.run.stops.get(stop).ok_or_else(missing)?.part;
-        let mut names = vec![anchors(&mut whole.lesson.parts.iter().map(|part| part.title.as_str()))];
-        for language in languages() {
-            let entry = in_language(language.tag, || catalogue.find(&whole.lesson.slug));
-            names.extend(entry.map(|entry| anchors(&mut entry.parts())));
-        }
-        Ok(Cited { wordings: passages(&source), whole, source, anchors: names, first_part })
+        let translated =
+            |language: Language| in_language(language.tag, || catalogue.find(&whole.lesson.slug));
+        let translations = languages().filter_map(translated).collect();
+        Ok(Cited { wordings: passages(&source), whole, source, translations, first_part })
     }
 
     /// Plays a lesson with those of an item's rewordings that fit it.
@@ -160,7 +156,10 @@ impl Cited {
             return if nearest == number { Ok(number - 1) } else { Err(missing()) };
         }
         let anchor = Anchors::default().name(&name.text);
-        let found = self.anchors.iter().find_map(|anchors| anchors.iter().position(|other| *other == anchor));
+        let position = |anchors: Vec<String>| anchors.iter().position(|other| *other == anchor);
+        // The translations come last, because the page may have to download them.
+        let translated = || self.translations.iter().find_map(|entry| position(anchors(&mut entry.parts())));
+        let found = position(anchors(&mut titles.iter().copied())).or_else(translated);
         let found = found.or_else(|| part_once_named(&self.whole, &anchor));
         found.filter(|part| *part < titles.len()).ok_or_else(|| name.unknown("lecture-unknown-part", &titles))
     }
@@ -174,7 +173,7 @@ fn part_once_named(played: &PlayedLesson, anchor: &str) -> Option<usize> {
             line.strip_prefix(&played.lesson.slug)?.strip_prefix(" | ")?.split_once(" | ")?;
         (Anchors::default().name(title) == anchor).then_some(number.parse::<usize>().ok()? - 1)
     };
-    include_str!("../../../static/earlier-headings.txt").lines().find_map(part).filter(|_| is_built_in)
+    include_str!("../../../../static/earlier-headings.txt").lines().find_map(part).filter(|_| is_built_in)
 }
 
 impl PlayedLesson {

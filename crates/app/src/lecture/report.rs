@@ -2,12 +2,12 @@
 
 use super::player::Player;
 use super::{Direction, Lectures};
-use crate::app::{Context, PresenterReport};
-use crate::text::say;
+use crate::{Context, PresenterReport};
+use text::say;
 
 /// The minutes at which an item is planned to start and end, and at which the lecture ends.
 #[derive(Clone, Copy, Debug, PartialEq)]
-pub(crate) struct Plan {
+pub struct Plan {
     pub start: u32,
     pub end: u32,
     pub total: u32,
@@ -15,7 +15,7 @@ pub(crate) struct Plan {
 
 impl Lectures {
     /// Turns the report on an item into one on its lecture.
-    pub(in crate::app) fn report(
+    pub(crate) fn report(
         &self,
         mut report: PresenterReport,
         heading: Option<&str>,
@@ -47,7 +47,7 @@ impl Lectures {
     }
 
     /// Describes the next step, if it leads to the lecturer's question or leaves the item.
-    pub(in crate::app) fn describe_next_item(&self, context: Context<'_>) -> Option<String> {
+    pub(crate) fn describe_next_item(&self, context: Context<'_>) -> Option<String> {
         if let Some(page) = context
             .page
             .shown_lesson()
@@ -72,7 +72,7 @@ impl Lectures {
         Some(next.map_or_else(|| say("lecture-end", &[]), |item| item.title.clone()))
     }
 
-    pub(crate) fn plan(&self) -> Option<Plan> {
+    pub fn plan(&self) -> Option<Plan> {
         let Player { lecture, place, .. } = self.player()?;
         Some(Plan {
             start: lecture.minutes_before(place.item),

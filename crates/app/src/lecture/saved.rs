@@ -1,27 +1,27 @@
 //! The lectures in this browser. They are stored like the drafts of lessons, each after a line with its id. If two tabs
 //! change one lecture at the same moment, both versions stay.
 
-use crate::app::homework::responses::checksum;
-use crate::app::storage::drafts::Drafts;
-use crate::lesson::lecture::Lecture;
-use crate::text::say;
+use crate::homework::responses::checksum;
+use crate::storage::drafts::Drafts;
+use lesson::lecture::Lecture;
 use std::rc::Rc;
+use text::say;
 
 #[derive(Clone, Debug, Default, PartialEq)]
 pub struct SavedLectures(Rc<str>);
 
-pub(crate) struct SavedLecture<'a> {
+pub struct SavedLecture<'a> {
     pub id: String,
     pub source: &'a str,
     entry: &'a str,
 }
 
 impl SavedLectures {
-    pub(in crate::app) fn of(stored: &str) -> Self {
+    pub(crate) fn of(stored: &str) -> Self {
         SavedLectures(stored.into())
     }
 
-    pub(crate) fn list(&self) -> Vec<SavedLecture<'_>> {
+    pub fn list(&self) -> Vec<SavedLecture<'_>> {
         let mut lectures: Vec<SavedLecture<'_>> = Vec::new();
         for entry in Drafts::parse(&self.0) {
             let (id, source) = entry.split_once('\n').unwrap_or((entry, ""));
@@ -33,7 +33,7 @@ impl SavedLectures {
     }
 
     /// All the lectures' sources as one text.
-    pub(crate) fn text(&self) -> &str {
+    pub fn text(&self) -> &str {
         &self.0
     }
 
@@ -41,7 +41,7 @@ impl SavedLectures {
         self.list().iter().find(|lecture| lecture.id == id).map(|lecture| lecture.source)
     }
 
-    pub(crate) fn id_of(&self, source: &str) -> Option<String> {
+    pub fn id_of(&self, source: &str) -> Option<String> {
         self.list().into_iter().find(|lecture| lecture.source == source).map(|lecture| lecture.id)
     }
 
@@ -53,7 +53,7 @@ impl SavedLectures {
     }
 
     /// Adds a lecture unless there is an equal one, and returns its id.
-    pub(in crate::app) fn add(&mut self, source: &str) -> String {
+    pub(crate) fn add(&mut self, source: &str) -> String {
         let id = self.id_of(source).unwrap_or_else(|| checksum([source, &self.0]).to_string());
         self.set(&id, Some(source));
         id
@@ -61,10 +61,7 @@ impl SavedLectures {
 
     /// Adds lectures from a file, the newest first, and returns their ids. One with the title of a different saved lecture
     /// gets another, so that the two can be told apart.
-    pub(in crate::app) fn import<'a>(
-        &mut self,
-        sources: impl DoubleEndedIterator<Item = &'a str>,
-    ) -> Vec<String> {
+    pub(crate) fn import<'a>(&mut self, sources: impl DoubleEndedIterator<Item = &'a str>) -> Vec<String> {
         let before = self.clone();
         let title = |source| Lecture::parse(source).unwrap_or_default().title;
         let titles: Vec<String> = before.list().iter().map(|lecture| title(lecture.source)).collect();

@@ -2,14 +2,14 @@
 
 use super::address::{Bookmark, Cue, LectureKey, LectureRoute};
 use super::player::Player;
-use crate::app::LessonPage;
-use crate::lesson::lecture::{Lecture, LectureItem, OwnChoice, OwnQuestion, Setting, Show, Subject};
-use crate::lesson::{Catalogue, Inline, Item};
-use crate::share::{Run, write_link};
-use crate::tools::drafts;
+use crate::LessonPage;
+use lesson::lecture::{Lecture, LectureItem, OwnChoice, OwnQuestion, Setting, Show, Subject};
+use lesson::share::{Run, write_link};
+use lesson::{Catalogue, Inline, Item};
+use tools::drafts;
 
 /// Returns a link to the question on the screen with its answer, after the steps that decide it.
-pub(in crate::app) fn question_link(
+pub(crate) fn question_link(
     page: &LessonPage,
     player: Option<&Player>,
     catalogue: Catalogue,

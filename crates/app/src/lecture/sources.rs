@@ -2,17 +2,16 @@
 
 use super::Lectures;
 use super::address::{INTRODUCTION, LectureKey, LectureRoute, READY_LECTURES};
-use crate::app::course::path::PATH;
-use crate::app::{Context, Section};
-use crate::lesson::Catalogue;
-use crate::lesson::lecture::Located;
-use crate::text::{ENGLISH, current_language, say};
-use crate::tools::drafts;
+use crate::{Context, Section};
+use lesson::Catalogue;
+use lesson::lecture::Located;
 use std::rc::Rc;
+use text::{ENGLISH, current_language, say};
+use tools::drafts;
 
 /// Why there is no source.
 #[derive(Clone, Debug, PartialEq)]
-pub(crate) enum Unavailable {
+pub enum Unavailable {
     /// The file at this path has yet to be fetched.
     Pending(String),
     FetchFailed,
@@ -21,7 +20,7 @@ pub(crate) enum Unavailable {
 }
 
 impl Lectures {
-    pub(crate) fn source(&self, key: &LectureKey, catalogue: Catalogue) -> Result<Rc<str>, Unavailable> {
+    pub fn source(&self, key: &LectureKey, catalogue: Catalogue) -> Result<Rc<str>, Unavailable> {
         match key {
             LectureKey::Named(name) => self.named(name, catalogue),
             // It is built in, and is no lecture file.
@@ -68,7 +67,7 @@ impl Lectures {
     }
 
     /// The paths that the page must fetch now.
-    pub(crate) fn pending(&self, context: Context<'_>) -> Vec<String> {
+    pub fn pending(&self, context: Context<'_>) -> Vec<String> {
         let keys = match context.page.section() {
             Some(Section::Lectures(LectureRoute::List)) => {
                 READY_LECTURES.map(|name| LectureKey::Named(name.to_owned())).to_vec()
@@ -83,18 +82,5 @@ impl Lectures {
             }
         };
         keys.iter().filter_map(pending).collect()
-    }
-}
-
-impl Catalogue {
-    /// Whether the site offers *Paxos in 30 minutes*. A course that leaves out the first lessons does not.
-    pub(crate) fn offers_introduction(self) -> bool {
-        self.offers(PATH[0].slug)
-    }
-
-    /// The names of the lectures in the site's course.
-    pub(crate) fn course_lectures(self) -> Vec<&'static str> {
-        let lectures = self.syllabus().into_iter().flat_map(|course| &course.lectures);
-        lectures.map(|(name, _)| name.as_str()).collect()
     }
 }

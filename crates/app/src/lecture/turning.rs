@@ -4,8 +4,8 @@ use super::address::{Bookmark, Cue, LectureRoute};
 use super::item::{Material, Venue};
 use super::played::PlayedLecture;
 use super::{Direction, Lectures};
-use crate::app::root::modes::Source;
-use crate::app::{
+use crate::root::modes::Source;
+use crate::{
     Context, Effect, Jump, KeyHint, LayoutChange, LessonPage, Navigation, Page, Playback, Request, Route,
     Sandbox, Section, Session, Simulation, ViewChange,
 };
@@ -30,13 +30,13 @@ impl Lectures {
     }
 
     /// Starts a lecture without the answers and runs of an earlier showing.
-    pub(in crate::app) fn start_afresh(&mut self, lecture: Rc<PlayedLecture>) -> Vec<Effect> {
+    pub(crate) fn start_afresh(&mut self, lecture: Rc<PlayedLecture>) -> Vec<Effect> {
         self.player = None;
         self.start(lecture, Bookmark::default())
     }
 
     /// Starts a lecture, or replaces the running one by its translation.
-    pub(in crate::app) fn start(&mut self, lecture: Rc<PlayedLecture>, place: Bookmark) -> Vec<Effect> {
+    pub(crate) fn start(&mut self, lecture: Rc<PlayedLecture>, place: Bookmark) -> Vec<Effect> {
         let mut pages = self.player.take().map_or_default(|player| player.pages);
         pages.resize(lecture.items.len(), None);
         self.player = Some(Player { lecture, place, pages });
@@ -44,10 +44,7 @@ impl Lectures {
     }
 
     /// Puts the class's runs back into their live sandboxes after a reload.
-    pub(in crate::app) fn restore_live_runs(
-        &mut self,
-        runs: impl Iterator<Item = (usize, Session)>,
-    ) -> Vec<Effect> {
+    pub(crate) fn restore_live_runs(&mut self, runs: impl Iterator<Item = (usize, Session)>) -> Vec<Effect> {
         let Some(player) = &mut self.player else { return Vec::new() };
         for (item, session) in runs {
             if let Some(Venue::Sandbox(sandbox)) = player.lecture.items.get(item).map(|item| &item.venue) {
@@ -86,7 +83,7 @@ impl Lectures {
     }
 
     /// Notes where the last request has led.
-    pub(in crate::app) fn bookmark(&mut self, slide: usize, context: Context<'_>) {
+    pub(crate) fn bookmark(&mut self, slide: usize, context: Context<'_>) {
         let Some(player) = self.shown(context) else { return };
         let cue = match context.page.shown_lesson() {
             _ if player.item().beat().is_some() => player.place.cue,
@@ -110,7 +107,7 @@ impl Lectures {
     }
 
     /// Handles a move within the lecture. Returns `None` for any other, and ends the lecture unless that is a detour.
-    pub(in crate::app) fn navigate(&mut self, navigation: &Navigation) -> Option<Vec<Effect>> {
+    pub(crate) fn navigate(&mut self, navigation: &Navigation) -> Option<Vec<Effect>> {
         self.dialog = None;
         let player = self.player()?;
         let place = match navigation {
@@ -121,7 +118,7 @@ impl Lectures {
                 player.lecture.place_at(*address)
             }
             // A slide's links to runs, and the class's own moves in a comparison, are detours.
-            Navigation::Go(crate::app::Route::Run(_) | Route::WhatIf(..))
+            Navigation::Go(crate::Route::Run(_) | Route::WhatIf(..))
             | Navigation::Arrive(_)
             | Navigation::Explore => return None,
             Navigation::Go(Route::Section(section)) if section.has_steps() => return None,
@@ -162,7 +159,7 @@ impl Lectures {
     }
 
     /// Takes a step or jump that leads to another item, and the Escape that ends a detour.
-    pub(in crate::app) fn claim(
+    pub(crate) fn claim(
         &mut self,
         request: &Request,
         source: Source,
@@ -207,7 +204,7 @@ impl Lectures {
 
     /// Returns the request that a page key stands for off the script. In a detour, the key plays the steps that are already
     /// there, and then returns to the slide.
-    pub(in crate::app) fn page_key(&self, direction: Direction, context: Context<'_>) -> Request {
+    pub(crate) fn page_key(&self, direction: Direction, context: Context<'_>) -> Request {
         let has_steps_ahead = context
             .page
             .session()

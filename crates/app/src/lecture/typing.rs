@@ -2,9 +2,9 @@
 
 use super::item::Material;
 use super::played::PlayedLecture;
-use crate::lesson::lecture::{Lecture, LectureItem, OwnChoice, Rewording};
-use crate::lesson::pictures::{Mention, mentions};
-use crate::lesson::{Passage, code_ranges};
+use lesson::lecture::{Lecture, LectureItem, OwnChoice, Rewording};
+use lesson::pictures::{Mention, mentions};
+use lesson::{Passage, code_ranges};
 
 /// A text field of the outline. The numbers are indices within the selected item.
 #[derive(Clone, Copy, Debug, PartialEq)]
@@ -36,7 +36,7 @@ pub enum Field {
 }
 
 impl Field {
-    pub(crate) fn has_lines(self) -> bool {
+    pub fn has_lines(self) -> bool {
         matches!(self, Field::Guide | Field::Text | Field::Notes | Field::Conclusion(_) | Field::Passage(..))
     }
 }

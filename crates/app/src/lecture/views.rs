@@ -1,9 +1,9 @@
 //! The key `view`, with which an item chooses how its run is shown.
 
-use crate::lesson::LessonError;
-use crate::lesson::lecture::{Setting, Show};
-use crate::protocol::Setup;
-use crate::scene::{GridKind, has_exhibits};
+use lesson::LessonError;
+use lesson::lecture::{Setting, Show};
+use protocol::Setup;
+use scene::{GridKind, has_exhibits};
 
 #[derive(Clone, Copy, Debug, PartialEq, Eq, strum::EnumString, strum::IntoStaticStr, strum::VariantArray)]
 #[strum(serialize_all = "lowercase", ascii_case_insensitive)]

@@ -3,10 +3,10 @@
 //! The catalogue holds lessons as Markdown, which is played when first opened. A scenario is a one-part lesson that opens in
 //! the sandbox at its final state.
 
-use crate::app::{LessonPage, Page, PlayedLesson, Problem, Route, Sandbox, Session};
-use crate::lesson::Catalogue;
-use crate::text::{Terms, in_english};
+use crate::{LessonPage, Page, PlayedLesson, Problem, Route, Sandbox, Session};
+use lesson::Catalogue;
 use std::rc::Rc;
+use text::{Terms, in_english};
 
 /// The lessons that have been opened.
 #[derive(Clone, Debug, Default)]
@@ -49,7 +49,7 @@ impl LessonCache {
 }
 
 /// Opens the site's lessons through the cache.
-pub(in crate::app) struct Library<'a> {
+pub(crate) struct Library<'a> {
     pub catalogue: Catalogue,
     pub cache: &'a mut LessonCache,
     /// The slug and stop at which the user last was.
@@ -57,11 +57,11 @@ pub(in crate::app) struct Library<'a> {
 }
 
 impl<'a> Library<'a> {
-    pub(in crate::app) fn new(catalogue: Catalogue, cache: &'a mut LessonCache) -> Self {
+    pub(crate) fn new(catalogue: Catalogue, cache: &'a mut LessonCache) -> Self {
         Library { catalogue, cache, latest: None }
     }
     /// Loads a lesson of the catalogue in the current language.
-    pub(in crate::app) fn load(&mut self, slug: &str) -> Option<Rc<PlayedLesson>> {
+    pub(crate) fn load(&mut self, slug: &str) -> Option<Rc<PlayedLesson>> {
         self.cache.load(self.catalogue, slug).cloned()
     }
 
@@ -101,7 +101,7 @@ impl<'a> Library<'a> {
     }
 
     /// Builds the page for a route.
-    pub(in crate::app) fn open(&mut self, route: &Route) -> Result<Page, Problem> {
+    pub(crate) fn open(&mut self, route: &Route) -> Result<Page, Problem> {
         self.load_for(route);
         match route {
             Route::Section(section) => Ok(Page::Section(section.clone())),

@@ -1,10 +1,10 @@
 //! The editor's caret. It follows the current stop, and the stop follows it.
 
-use crate::app::{AppState, AuthorAction, Page, PlayedLesson};
-use crate::lesson::editing::{insert_block, split_line};
-use crate::share::OWN;
-use crate::text::say;
+use crate::{AppState, AuthorAction, Page, PlayedLesson};
+use lesson::editing::{insert_block, split_line};
+use lesson::share::OWN;
 use std::rc::Rc;
+use text::say;
 
 /// A request about the caret of the lesson editor.
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
@@ -19,9 +19,9 @@ pub enum EditorAction {
     GoToError,
 }
 
-/// The editor's state, besides [`Author`](crate::app::Author).
+/// The editor's state, besides [`Author`](crate::Author).
 #[derive(Clone, Debug, Default)]
-pub(in crate::app) struct Editor {
+pub(crate) struct Editor {
     /// The line of the error, from 1.
     pub error_line: Option<usize>,
     pub warnings: Rc<[String]>,
@@ -87,7 +87,7 @@ impl AppState {
         })
     }
 
-    pub(in crate::app) fn handle_caret_action(&mut self, action: EditorAction) {
+    pub(crate) fn handle_caret_action(&mut self, action: EditorAction) {
         let Some(editor) = self.editor() else { return };
         match action {
             EditorAction::MoveCaret(line) => self.move_caret(line, None),

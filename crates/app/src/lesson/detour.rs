@@ -3,9 +3,9 @@
 //! Such moves form a branch of the history, with other message ids. The lesson follows along on that branch, and the next
 //! step returns to the scripted run.
 
-use crate::app::LessonPage;
-use crate::protocol::{Message, NodeId, Set};
-use crate::sim::{Event, History, MomentId, MsgId, World};
+use crate::LessonPage;
+use protocol::{Message, NodeId, Set};
+use sim::{Event, History, MomentId, MsgId, World};
 
 /// The maximum length of a branch that is compared with the script.
 const MOVES_MAX: usize = 200;
@@ -66,7 +66,7 @@ impl LessonPage {
     }
 
     /// Moves the cursor to the scripted run, if the state there is equivalent.
-    pub(in crate::app) fn rejoin(&mut self) {
+    pub(crate) fn rejoin(&mut self) {
         if let Some(Detour { done, progress: DetourProgress::Level }) = self.detour() {
             self.session.history.travel(moment_after(done));
             self.session.selection = None;
@@ -93,7 +93,7 @@ impl LessonPage {
         let stops = &self.played.run.stops;
         let parts = &self.played.lesson.parts;
         let mut pairs = stops.windows(2).filter(|pair| pair[1].events > done);
-        let has_news = |pair: &&[crate::lesson::Stop]| {
+        let has_news = |pair: &&[lesson::Stop]| {
             let [before, stop] = [pair[0], pair[1]];
             before.part != stop.part
                 || parts[stop.part].items[before.items..stop.items].iter().any(|item| item.lines().is_empty())

@@ -1,15 +1,15 @@
 //! The lesson editor. Every edit is parsed and played; the last version without errors stays on screen.
 
-use crate::app::storage::drafts::Drafts;
-use crate::app::{AppState, EditorAction, ExportFormat, LessonPage, Page, PlayedLesson};
-use crate::app::{Problem, Route};
-use crate::lesson::editing::stop_lines;
-use crate::lesson::public::SpeakerNotes;
-use crate::lesson::{LessonError, could_be_repaired, warnings};
-use crate::share::{OWN, OwnPlace, public_source};
-use crate::text::say;
-use crate::tools::drafts;
+use crate::storage::drafts::Drafts;
+use crate::{AppState, EditorAction, ExportFormat, LessonPage, Page, PlayedLesson};
+use crate::{Problem, Route};
+use lesson::editing::stop_lines;
+use lesson::public::SpeakerNotes;
+use lesson::share::{OWN, OwnPlace, public_source};
+use lesson::{LessonError, could_be_repaired, warnings};
 use std::rc::Rc;
+use text::say;
+use tools::drafts;
 
 /// The state of the lesson editor.
 #[derive(Clone, Debug, Default, PartialEq)]
@@ -156,7 +156,7 @@ impl AppState {
     }
 
     /// Plays the current draft and records its error. With `must_play`, a draft with errors plays without its faulty lines.
-    pub(in crate::app) fn load_draft(&mut self, must_play: bool) -> Option<Rc<PlayedLesson>> {
+    pub(crate) fn load_draft(&mut self, must_play: bool) -> Option<Rc<PlayedLesson>> {
         let source = Rc::clone(&self.author.source);
         self.author.mistake = Rc::default();
         let error = match self.load_custom_lesson(&source) {

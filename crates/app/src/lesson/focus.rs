@@ -1,8 +1,8 @@
 //! The part of the page that a lesson's current stop is about.
 
-use crate::app::{LessonPage, TaskStatus, TaskView};
-use crate::lesson::Block;
-use crate::text::say;
+use crate::{LessonPage, TaskStatus, TaskView};
+use lesson::Block;
+use text::say;
 
 /// A part of a lesson's page.
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
@@ -19,7 +19,7 @@ pub enum Focus {
 
 impl LessonPage {
     /// Returns the part of the page that the reader needs to see now.
-    pub(in crate::app) fn focus(
+    pub(crate) fn focus(
         &self,
         task: Option<TaskView>,
         question: Option<usize>,

@@ -1,11 +1,11 @@
 //! Keeps a part's heading from running ahead of its picture.
 
-use crate::app::LessonPage;
-use crate::app::lecture::item::Material;
-use crate::lesson::Catalogue;
+use crate::LessonPage;
+use crate::lecture::item::Material;
+use lesson::Catalogue;
 
 /// The headings of built-in lessons that state an event.
-const DELAYS: &str = include_str!("../../../static/headings.txt");
+const DELAYS: &str = include_str!("../../../../static/headings.txt");
 
 /// The number of a part's steps after which its heading is true.
 fn delay(slug: &str, part: usize) -> Option<usize> {
@@ -16,7 +16,7 @@ fn delay(slug: &str, part: usize) -> Option<usize> {
 
 impl LessonPage {
     /// The part's heading, unless it states something that has yet to happen. `cited` is what a lecture's item shows.
-    pub(in crate::app) fn due_heading(&self, cited: Option<&Material>, catalogue: Catalogue) -> Option<&str> {
+    pub(crate) fn due_heading(&self, cited: Option<&Material>, catalogue: Catalogue) -> Option<&str> {
         let part = self.at().part;
         let title = &self.part().title;
         // A lecture's item numbers its parts afresh, and may reword them.

@@ -1,12 +1,12 @@
 //! Navigation between lessons: stepping past the end of one opens the next.
 
-use crate::app::course::path::{PATH, RAFT_PATH};
-use crate::app::{Context, Page, Route, Section};
-use crate::lesson::{Catalogue, Entry, Item};
+use crate::{Context, Page, Route, Section};
+use lesson::{Entry, Item};
+use lesson::{PATH, RAFT_PATH};
 
 impl Context<'_> {
     /// Whether the next step leads from the last lesson of the course to its test.
-    pub(crate) fn ends_course(self) -> bool {
+    pub fn ends_course(self) -> bool {
         let (Page::Lesson(page), [.., last]) = (self.page, PATH) else { return false };
         page.played.lesson.slug == last.slug
             && page.stop == page.played.last_stop()
@@ -20,7 +20,7 @@ impl Context<'_> {
     /// back from the beginning opens the previous one, so that a presenter with only a remote can undo an extra press.
     ///
     /// Returns `None` when embedded, because the host page controls navigation.
-    pub(crate) fn neighbour(self, is_ahead: bool) -> Option<Entry> {
+    pub fn neighbour(self, is_ahead: bool) -> Option<Entry> {
         let Page::Lesson(page) = self.page else { return None };
         let is_at_edge = if is_ahead {
             page.stop == page.played.last_stop() && !page.is_to_be_told()
@@ -43,7 +43,7 @@ impl Context<'_> {
     }
 
     /// Whether the open lesson or prediction links to this run from a wrong answer.
-    pub(in crate::app) fn is_consequence(&self, route: &Route) -> bool {
+    pub(crate) fn is_consequence(&self, route: &Route) -> bool {
         let items = self.page.shown_lesson().into_iter().flat_map(|page| &page.part().items);
         let choices =
             items.flat_map(|item| if let Item::Ask(question) = item { &question.choices[..] } else { &[] });
@@ -54,23 +54,11 @@ impl Context<'_> {
     }
 
     /// The page that lists the course: the home page of a site with its own, and otherwise Learn Paxos.
-    pub(crate) fn course_section(&self) -> Section {
+    pub fn course_section(&self) -> Section {
         let catalogue = self.catalogue;
         let lesson = self.page.shown_lesson();
         let is_own = lesson
             .map_or(catalogue.syllabus().is_some(), |page| catalogue.is_in_course(&page.played.lesson.slug));
         if is_own { Section::Front } else { Section::LEARN }
-    }
-}
-
-impl Catalogue {
-    /// Returns the next or previous lesson: in the site's course, or else among the built-in ones.
-    pub(crate) fn neighbour(self, slug: &str, is_ahead: bool) -> Option<Entry> {
-        let sequence: Vec<&str> = match self.syllabus().filter(|_| self.is_in_course(slug)) {
-            Some(syllabus) => syllabus.order.iter().map(String::as_str).collect(),
-            None => self.offered().map(|entry| entry.slug).collect(),
-        };
-        let at = sequence.iter().position(|other| *other == slug)?;
-        self.find(sequence.get(if is_ahead { at + 1 } else { at.checked_sub(1)? })?)
     }
 }

@@ -1,10 +1,10 @@
 //! The state of an open lesson, including the user's side branches.
 
-use crate::app::{PlayedLesson, Session};
-use crate::lesson::task::Ending;
-use crate::lesson::{Item, Part, Question, Stop, Verdict};
-use crate::protocol::Map;
-use crate::sim::{Event, NotEnabled};
+use crate::{PlayedLesson, Session};
+use lesson::task::Ending;
+use lesson::{Item, Part, Question, Stop, Verdict};
+use protocol::Map;
+use sim::{Event, NotEnabled};
 use std::rc::Rc;
 
 /// A lesson that is being stepped through.
@@ -25,7 +25,7 @@ pub struct LessonPage {
 }
 
 /// A step from the user's own branch towards the scripted run.
-pub(in crate::app) enum WayBack {
+pub(crate) enum WayBack {
     /// Makes a scripted move that the user has skipped.
     Move(Event),
     /// Gives up a task, and goes to this stop of its solution.
@@ -62,7 +62,7 @@ impl LessonPage {
     }
 
     /// The visible items, without the text after an open question that no event decides. It may give the answer away.
-    pub(crate) fn readable(&self) -> &[Item] {
+    pub fn readable(&self) -> &[Item] {
         let items = self.visible();
         let asked = self.open_question().filter(|_| self.is_to_be_told());
         let is_last = |&(index, _): &(usize, _)| !items[index + 1..].iter().any(Item::is_graded);
@@ -109,7 +109,7 @@ impl LessonPage {
     }
 
     /// Returns the next step from a branch that still follows the script.
-    pub(in crate::app) fn way_back(&self) -> Option<WayBack> {
+    pub(crate) fn way_back(&self) -> Option<WayBack> {
         match self.task().filter(|task| self.stop < task.end) {
             _ if self.is_on_path() => None,
             Some(task) if self.ending(task) == Some(Ending::Solved) => Some(WayBack::AfterTask(task.end)),

@@ -3,9 +3,9 @@
 //! Every stop is a moment of that history, and moment `n` is the state after `n` events. Testing whether the user is on
 //! the lesson's path is therefore a numeric comparison, and any deviation is a branch.
 
-use crate::lesson::{self, Catalogue, Item, Lesson, LessonError, LessonRun};
-use crate::share::link_consequences;
-use crate::sim::{History, MomentId, NotEnabled};
+use lesson::share::link_consequences;
+use lesson::{Catalogue, Item, Lesson, LessonError, LessonRun};
+use sim::{History, MomentId, NotEnabled};
 use std::rc::Rc;
 
 /// A lesson that is ready to be stepped through.
@@ -22,7 +22,7 @@ pub struct PlayedLesson {
     /// The encoded source for URLs, without notes and comments. Empty if the lesson is built in or too long.
     pub code: Rc<str>,
     /// The source, if the lesson is the user's own.
-    pub(crate) own_source: Rc<str>,
+    pub own_source: Rc<str>,
 }
 
 impl PlayedLesson {
@@ -61,7 +61,7 @@ impl PlayedLesson {
     }
 
     /// The title in the current language, even if the text is untranslated.
-    pub(crate) fn title(&self, catalogue: Catalogue) -> &str {
+    pub fn title(&self, catalogue: Catalogue) -> &str {
         catalogue.find(&self.lesson.slug).map_or(&self.lesson.title, |entry| entry.title)
     }
 

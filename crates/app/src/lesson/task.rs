@@ -2,10 +2,10 @@
 //!
 //! A task is judged by the moves made since its start, so undo and branches need no special handling.
 
-use crate::app::{LessonPage, PlayedLesson};
-use crate::lesson::Task;
-use crate::lesson::task::{Ending, solution};
-use crate::sim::{Event, Restrictions, Step, World};
+use crate::{LessonPage, PlayedLesson};
+use lesson::Task;
+use lesson::task::{Ending, solution};
+use sim::{Event, Restrictions, Step, World};
 
 /// The place of a question or task in its lesson.
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
@@ -63,7 +63,7 @@ impl LessonPage {
     }
 
     /// Returns the index of the first of these events that would end the open task.
-    pub(in crate::app) fn first_to_end_task(&self, events: &[Event]) -> Option<usize> {
+    pub(crate) fn first_to_end_task(&self, events: &[Event]) -> Option<usize> {
         let task = self.played.task(self.task().filter(|place| self.ending(*place).is_none())?)?;
         let mut world = World::clone(self.session.history.world());
         events.iter().position(|event| {
@@ -74,20 +74,20 @@ impl LessonPage {
     }
 
     /// The number of events in the lesson's solution of a task.
-    pub(in crate::app) fn solution_length(&self, place: Graded) -> usize {
+    pub(crate) fn solution_length(&self, place: Graded) -> usize {
         let stops = &self.played.run.stops;
         stops[place.end].events - stops[place.start].events
     }
 
     /// The number of the solution's events that have happened at the cursor, in any order.
-    pub(in crate::app) fn solution_progress(&self, place: Graded) -> usize {
+    pub(crate) fn solution_progress(&self, place: Graded) -> usize {
         let before = self.played.run.stops[place.start].events;
         self.scripted_events().saturating_sub(before).min(self.solution_length(place))
     }
 
     /// Moves to the task's start if a detour has led there. `grade` replays a solution from the scripted state, in which the
     /// messages have other ids.
-    pub(in crate::app) fn begin_task_on_path(&mut self) {
+    pub(crate) fn begin_task_on_path(&mut self) {
         let Some(place) = self.task().filter(|task| self.stop < task.end) else { return };
         let start = self.played.moment(place.start);
         if self.session.history.line().get(start.index()) != Some(&start) {
@@ -95,7 +95,7 @@ impl LessonPage {
         }
     }
 
-    pub(in crate::app) fn is_hopeless(&self, place: Graded) -> bool {
+    pub(crate) fn is_hopeless(&self, place: Graded) -> bool {
         let Some((task, restrictions)) = self.played.task(place).zip(self.played.restrictions(place)) else {
             return false;
         };
@@ -111,7 +111,7 @@ impl LessonPage {
     }
 
     /// The moves that the open task forbids.
-    pub(in crate::app) fn task_restrictions(&self) -> Option<Restrictions> {
+    pub(crate) fn task_restrictions(&self) -> Option<Restrictions> {
         let place = self
             .task()
             .filter(|&current| self.stop < current.end && self.ending(current) != Some(Ending::Solved))?;
@@ -160,7 +160,7 @@ impl TaskStatus {
     }
 
     /// Whether the task is still up to the user.
-    pub(in crate::app) fn is_open(self) -> bool {
+    pub(crate) fn is_open(self) -> bool {
         !self.is_reached() && self != TaskStatus::Showing
     }
 }
@@ -178,7 +178,7 @@ pub enum TaskAction {
 
 /// The source of the moves that a request makes.
 #[derive(Clone, Copy, Default, PartialEq, Eq)]
-pub(in crate::app) enum Mover {
+pub(crate) enum Mover {
     User,
     /// The page plays the lesson's script.
     Page,

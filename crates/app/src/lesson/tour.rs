@@ -3,9 +3,9 @@
 //! The tour's position is derived from the run and the selection. It therefore advances with any input method, rewinds
 //! when the user steps back, and cannot get stuck.
 
-use crate::app::{FIRST_LESSON, LessonPage, Page};
-use crate::scene::{Target, Verb};
-use crate::sim::{Event, MsgId, Step};
+use crate::{FIRST_LESSON, LessonPage, Page};
+use scene::{Target, Verb};
+use sim::{Event, MsgId, Step};
 
 /// The control that a tour hint points at.
 #[derive(Clone, Copy, Debug, PartialEq, Eq, strum::IntoStaticStr)]
@@ -51,14 +51,14 @@ impl TourStop {
 }
 
 impl Page {
-    pub(in crate::app) fn toured_lesson(&self) -> Option<&LessonPage> {
+    pub(crate) fn toured_lesson(&self) -> Option<&LessonPage> {
         self.shown_lesson().filter(|page| page.played.lesson.slug == FIRST_LESSON)
     }
 }
 
 impl LessonPage {
     /// The hint for the lesson's current state.
-    pub(in crate::app) fn tour_stop(&self) -> TourStop {
+    pub(crate) fn tour_stop(&self) -> TourStop {
         let steps = steps(self);
         let has = |what: fn(&Event) -> bool| steps.iter().any(|step| what(&step.event));
         if steps.is_empty() {
@@ -88,7 +88,7 @@ impl LessonPage {
     }
 
     /// Whether a message has been lost, another event has followed, and the requesting node has a reply.
-    pub(in crate::app) fn ends_tour(&self) -> bool {
+    pub(crate) fn ends_tour(&self) -> bool {
         let steps = steps(self);
         let lost = steps.iter().position(|step| matches!(step.event, Event::Drop(_)));
         lost.is_some_and(|lost| lost + 1 < steps.len()) && has_reply(&steps)

@@ -1,23 +1,23 @@
 //! Entering and leaving a node's view. In it, the user acts only as that node, and steps from one of its events to the next.
 
 use super::{NodeViewAction, Place, Seen, say_of_observer};
-use crate::app::feature::Claim;
-use crate::app::{
+use crate::feature::Claim;
+use crate::{
     AppState, Effect, Jump, KeyHint, LayoutChange, LessonPage, Page, Playback, Quiz, Request, Sandbox,
     Session, Simulation,
 };
-use crate::check::possible::Case;
-use crate::lesson::construction::Picture;
-use crate::protocol::NodeId;
-use crate::scene::Target;
-use crate::sim::{History, LocalHistory};
+use check::possible::Case;
+use lesson::construction::Picture;
+use protocol::NodeId;
+use scene::Target;
+use sim::{History, LocalHistory};
 use std::rc::Rc;
 
 /// The most steps that pass unseen at one press.
 const UNSEEN_STEPS_MAX: usize = 2_000;
 
 impl AppState {
-    pub(in crate::app) fn update_node_view(&mut self, action: NodeViewAction) {
+    pub(crate) fn update_node_view(&mut self, action: NodeViewAction) {
         match action {
             NodeViewAction::SeeAs(node) => self.see_as(node),
             NodeViewAction::Toggle(focused) => {
@@ -41,7 +41,7 @@ impl AppState {
         Some(steps.find_map(|(_, step)| step.place()).unwrap_or(NodeId(0)))
     }
 
-    pub(in crate::app) fn see_as(&mut self, node: Option<NodeId>) {
+    pub(crate) fn see_as(&mut self, node: Option<NodeId>) {
         self.end_why();
         self.guess = None;
         self.is_clock_open = false;
@@ -54,7 +54,7 @@ impl AppState {
     }
 
     /// Refuses what the node could not do or know, and takes the steps from one of its events to another.
-    pub(in crate::app) fn claim_for_node_view(&mut self, request: &Request) -> Claim {
+    pub(crate) fn claim_for_node_view(&mut self, request: &Request) -> Claim {
         let Some(node) = self.observer() else { return Claim::NONE };
         let is_own = |target: Option<Target>| target.or(self.marks().selected) == Some(Target::Node(node));
         let is_allowed = match request {
@@ -193,7 +193,7 @@ impl AppState {
     }
 
     /// Updates the view after a request. It stays the same while nothing happens at its node.
-    pub(in crate::app) fn follow_node_view(&mut self) {
+    pub(crate) fn follow_node_view(&mut self) {
         self.node_view.is_covered = self.is_asking_what_if();
         if self.node_view.is_covered {
             return;

@@ -8,15 +8,15 @@ mod search;
 
 pub use search::{Actual, PossibleView};
 
-use crate::app::LessonPage;
-use crate::check::possible::{Case, Question};
-use crate::lesson::{Figure, Item};
-use crate::protocol::NodeId;
-use crate::scene::{self, StepGroup, View};
-use crate::sim::{History, LocalHistory, MomentId, World};
-use crate::text::say;
+use crate::LessonPage;
+use check::possible::{Case, Question};
+use lesson::{Figure, Item};
+use protocol::NodeId;
+use scene::{StepGroup, View};
 use search::Search;
+use sim::{History, LocalHistory, MomentId, World};
 use std::rc::Rc;
+use text::say;
 
 /// The most events that are described together.
 const NEWS_MAX: usize = 9;

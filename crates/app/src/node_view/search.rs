@@ -1,15 +1,15 @@
 //! The search for what could be true. It runs in a worker while the view is on the screen.
 
-use crate::app::Session;
-use crate::check::possible::{Case, PossibleRuns, Question};
-use crate::protocol::NodeId;
-use crate::scene::{Possibilities, View, possibilities};
-use crate::share::{Run, write_packed};
-use crate::sim::{History, World};
-use crate::text::say;
-use crate::tools::WorkerRequest;
-use crate::tools::possible::parse_reply;
+use crate::Session;
+use check::possible::{Case, PossibleRuns, Question};
+use lesson::share::{Run, write_packed};
+use protocol::NodeId;
+use scene::{Possibilities, View, possibilities};
+use sim::{History, World};
 use std::rc::Rc;
+use text::say;
+use tools::WorkerRequest;
+use tools::possible::parse_reply;
 
 /// What stands beside a node's view.
 #[derive(Clone, Debug, PartialEq)]
@@ -31,7 +31,7 @@ pub enum Actual {
 }
 
 impl PossibleView {
-    pub(in crate::app) fn conclusion(self) -> Option<String> {
+    pub(crate) fn conclusion(self) -> Option<String> {
         if let PossibleView::Runs { runs, .. } = self { Some(runs.conclusion) } else { None }
     }
 }

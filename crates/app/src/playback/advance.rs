@@ -1,12 +1,12 @@
 //! The steps that the last gesture took, which the page animates and narrates together.
 
-use crate::app::lesson::task::Mover;
-use crate::app::{AppState, Page, Playback, Request, TaskAction};
-use crate::protocol::Setup;
-use crate::scene::{self, StepGroup, Transition};
-use crate::sim::MomentId;
-use crate::text::say;
+use crate::lesson::task::Mover;
+use crate::{AppState, Page, Playback, Request, TaskAction};
+use protocol::Setup;
+use scene::{StepGroup, Transition};
+use sim::MomentId;
 use std::rc::Rc;
+use text::say;
 
 /// The maximum number of phases to animate. A longer group of steps is shown at once.
 const PHASES_MAX: usize = 60;
@@ -17,14 +17,14 @@ pub(crate) struct Advance {
     /// Identifies the run, together with the moments.
     setup: Rc<Setup>,
     from: MomentId,
-    pub(in crate::app) to: MomentId,
+    pub(crate) to: MomentId,
     /// The position of `from` on the line.
     start: usize,
 }
 
 impl Request {
     /// Whether the request takes steps, as opposed to jumping to a moment.
-    pub(in crate::app) fn takes_steps(&self) -> bool {
+    pub(crate) fn takes_steps(&self) -> bool {
         matches!(
             self,
             Request::Playback(Playback::Step | Playback::Tick | Playback::Redo)
@@ -35,7 +35,7 @@ impl Request {
     }
 
     /// Who makes the request's moves, for the purpose of crediting a task.
-    pub(in crate::app) fn mover(&self) -> Mover {
+    pub(crate) fn mover(&self) -> Mover {
         match self {
             Request::Simulation(_) | Request::Clock(_) => Mover::User,
             Request::Playback(
@@ -49,7 +49,7 @@ impl Request {
 
 impl AppState {
     /// Returns an advance that starts and ends at the cursor.
-    pub(in crate::app) fn standing(&self) -> Option<Advance> {
+    pub(crate) fn standing(&self) -> Option<Advance> {
         let history = &self.session()?.history;
         let setup = Rc::clone(history.world().setup());
         let cursor = history.cursor();
@@ -57,7 +57,7 @@ impl AppState {
     }
 
     /// Records the steps that a request took from `origin`. A jump clears the record, and any other request keeps it.
-    pub(in crate::app) fn record_advance(&mut self, origin: Option<Advance>, takes_steps: bool) {
+    pub(crate) fn record_advance(&mut self, origin: Option<Advance>, takes_steps: bool) {
         let advance = match origin.zip(self.standing()) {
             Some((origin, now)) if Rc::ptr_eq(&origin.setup, &now.setup) && origin.to == now.to => return,
             _ if takes_steps && let Some(beat) = self.beat() => self.advance_from(beat.start),

@@ -1,7 +1,7 @@
 //! Actions on the tree of runs: naming a moment, deleting a branch and selecting two runs to compare.
 
-use crate::app::{Effect, Page, Problem, Session};
-use crate::sim::MomentId;
+use crate::{Effect, Page, Problem, Session};
+use sim::MomentId;
 
 /// An action on the tree of runs.
 #[derive(Clone, Debug, PartialEq, Eq)]

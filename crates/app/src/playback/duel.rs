@@ -1,7 +1,7 @@
 //! The ways to go on with a duel: keep it up, back off, or let only one proposer retry (*Paxos Made Simple* §2.4).
 
-use crate::protocol::{Act, NodeId, Phase};
-use crate::sim::{Event, History, World};
+use protocol::{Act, NodeId, Phase};
+use sim::{Event, History, World};
 
 /// The number of ballots in which a proposer tries to finish. If that fails, no quorum can be reached.
 const BALLOTS_MAX: usize = 3;
@@ -19,7 +19,7 @@ pub enum DuelAnswer {
 
 impl DuelAnswer {
     /// Each answer, with the catalogue key of its button.
-    pub(crate) const ALL: [(DuelAnswer, &str); 3] = [
+    pub const ALL: [(DuelAnswer, &str); 3] = [
         (DuelAnswer::KeepDuelling, "keep-duelling"),
         (DuelAnswer::BackOff, "duel-back-off"),
         (DuelAnswer::OneRetries, "duel-one-retries"),

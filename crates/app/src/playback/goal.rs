@@ -1,11 +1,11 @@
 //! The stop conditions of the "run to" command.
 
-use crate::check::{judge, properties};
-use crate::lesson::Predicate;
-use crate::protocol::{MessageKind, Setup};
-use crate::scene::protocols::{Summary, depiction};
-use crate::sim::{Event, Step, World};
-use crate::text::{Arg, Notation, Terms, say};
+use check::{judge, properties};
+use lesson::Predicate;
+use protocol::{MessageKind, Setup};
+use scene::protocols::{Summary, depiction};
+use sim::{Event, Step, World};
+use text::{Arg, Notation, Terms, say};
 
 /// A condition at which "run to" stops. Playback stops at the next step that makes it true.
 #[derive(Clone, Debug, PartialEq, Eq)]

@@ -1,10 +1,10 @@
 //! The time that playback spends on a step: its motion, and then time to read what it shows.
 
-use crate::app::Page;
-use crate::lesson::Block;
-use crate::protocol::saturating_u32;
-use crate::scene::{self, Severity, StepGroup, Transition, View};
-use crate::sim::Mark;
+use crate::Page;
+use lesson::Block;
+use protocol::saturating_u32;
+use scene::{Severity, StepGroup, Transition, View};
+use sim::Mark;
 
 /// The pause after any step, in milliseconds at normal speed.
 const REST_MS: u32 = 400;

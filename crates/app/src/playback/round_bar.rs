@@ -1,19 +1,19 @@
 //! Keeps the rows of the round bar in step with the open run.
 
-use crate::app::Session;
-use crate::scene::RoundRows;
-use crate::sim::World;
+use crate::Session;
+use scene::RoundRows;
+use sim::World;
 use std::rc::Rc;
 
 #[derive(Clone, Debug, Default)]
-pub(in crate::app) struct RoundBar {
+pub(crate) struct RoundBar {
     pub rows: RoundRows,
     /// The state that the rows were last updated for.
     world: Option<Rc<World>>,
 }
 
 impl RoundBar {
-    pub(in crate::app) fn follow(&mut self, session: Option<&Session>, is_from_bar: bool) {
+    pub(crate) fn follow(&mut self, session: Option<&Session>, is_from_bar: bool) {
         let Some(session) = session else { return *self = RoundBar::default() };
         let world = session.history.world();
         match self.world.replace(Rc::clone(world)) {

@@ -1,12 +1,12 @@
 //! Applies several events in one gesture: a round, the routine steps after an action, or a whole command. They are groups of
 //! ordinary events, so links and step numbers do not depend on them.
 
-use crate::app::{AppState, KeyHint, LessonPage, MessageAction, Page};
-use crate::lesson::Item;
-use crate::protocol::Setup;
-use crate::scene::{Target, Verb, offers, round_with};
-use crate::sim::{Event, MsgId, completion, routine_steps};
-use crate::text::say;
+use crate::{AppState, KeyHint, LessonPage, MessageAction, Page};
+use lesson::Item;
+use protocol::Setup;
+use scene::{Target, Verb, offers, round_with};
+use sim::{Event, MsgId, completion, routine_steps};
+use text::say;
 
 impl AppState {
     pub(crate) fn apply_to_messages(&mut self, action: MessageAction, messages: &[MsgId]) {
@@ -48,7 +48,7 @@ impl AppState {
             session.history.came_from(from);
         });
         self.layout.is_menu_closed = true;
-        self.problem = problem.map(crate::app::Problem::NotEnabled);
+        self.problem = problem.map(crate::Problem::NotEnabled);
     }
 
     /// Applies an event, if any, and then finishes the work in progress.
@@ -73,11 +73,11 @@ impl AppState {
         if !has_moved && problem.is_none() {
             self.show_key_hint(KeyHint::NothingToFinish);
         }
-        self.problem = problem.map(crate::app::Problem::NotEnabled);
+        self.problem = problem.map(crate::Problem::NotEnabled);
     }
 
     /// Whether the page is a sandbox of textbook Multi-Paxos that no lesson, scenario or challenge has set up.
-    pub(in crate::app) fn is_multi_paxos_sandbox(&self) -> bool {
+    pub(crate) fn is_multi_paxos_sandbox(&self) -> bool {
         let Page::Sandbox(sandbox) = &self.page else { return false };
         let is_prepared =
             sandbox.origin.is_some() || sandbox.start.is_some() || self.active_challenge().is_some();
@@ -85,7 +85,7 @@ impl AppState {
             && matches!(&**sandbox.session.history.world().setup(), Setup::Ladder(config) if config.has_commit_index())
     }
 
-    pub(crate) fn has_automatic_steps(&self) -> bool {
+    pub fn has_automatic_steps(&self) -> bool {
         let preferences = self.layout().preferences;
         if self.is_multi_paxos_sandbox() {
             !preferences.manual_multi_paxos
@@ -151,7 +151,7 @@ impl AppState {
     }
 
     /// Whether a step passes over the current stop. Returns `None` outside a lecture's script.
-    pub(crate) fn is_between_slides(&self) -> Option<bool> {
+    pub fn is_between_slides(&self) -> Option<bool> {
         let page = self.page.shown_lesson().filter(|page| page.is_on_path())?;
         Some(!self.shown_lecture()?.item().has_slide_at(page.stop))
     }
@@ -159,7 +159,7 @@ impl AppState {
 
 impl LessonPage {
     /// Whether the current stop is more than a step: it shows new text or an answer, or it begins or ends something.
-    pub(in crate::app) fn needs_attention(&self) -> bool {
+    pub(crate) fn needs_attention(&self) -> bool {
         let is_news = |(at, item): (usize, &Item)| self.is_news(at) && !matches!(item, Item::Run(_));
         let has_news = self.visible().iter().enumerate().any(is_news);
         let ends_part =
@@ -169,7 +169,7 @@ impl LessonPage {
     }
 
     /// Whether a presentation passes over the current stop, because its `together` group goes on.
-    pub(in crate::app) fn is_inside_group(&self) -> bool {
+    pub(crate) fn is_inside_group(&self) -> bool {
         self.is_on_path()
             && self.part().group_continues(self.stop - self.first_stop(self.at().part))
             && !self.has_just_decided()
@@ -177,7 +177,7 @@ impl LessonPage {
     }
 
     /// Returns the number of events that a presentation takes with its next step.
-    pub(in crate::app) fn events_in_group(&self) -> usize {
+    pub(crate) fn events_in_group(&self) -> usize {
         let mut after = self.clone();
         while after.step() && after.is_inside_group() {}
         after.at().events.saturating_sub(self.at().events)

@@ -1,8 +1,8 @@
 //! Plays until a goal is reached. The first step back then undoes the whole jump.
 
-use crate::app::{Goal, Page, Problem};
-use crate::lesson::Predicate;
-use crate::sim::{History, MomentId};
+use crate::{Goal, Page, Problem};
+use lesson::Predicate;
+use sim::{History, MomentId};
 
 /// The maximum number of steps that "run to" takes, because the goal may never be reached.
 pub const GOAL_STEPS_MAX: u32 = 5_000;

@@ -1,11 +1,11 @@
 //! An open run: its history, selection and scheduler.
 
-use crate::app::Leap;
-use crate::protocol::{NodeId, Setup};
-use crate::scene::{Lanes, Target, View};
-use crate::sim::{Event, History, MomentId, NotEnabled, Schedule};
-use crate::text::Terms;
+use crate::Leap;
+use protocol::{NodeId, Setup};
+use scene::{Lanes, Target, View};
+use sim::{Event, History, MomentId, NotEnabled, Schedule};
 use std::rc::Rc;
+use text::Terms;
 
 /// An open run.
 #[derive(Clone, Debug)]
@@ -93,7 +93,7 @@ impl Session {
     }
 
     /// Applies an event without advancing the clock.
-    pub(in crate::app) fn act_by_hand(&mut self, event: &Event) -> Result<(), NotEnabled> {
+    pub(crate) fn act_by_hand(&mut self, event: &Event) -> Result<(), NotEnabled> {
         self.act(&self.history.world().by_hand(event.clone()))
     }
 

@@ -2,11 +2,11 @@
 //!
 //! Between two events, only the stage's clock moves. That enters the run only if the user acts there, as a wait.
 
-use crate::app::{AppState, Page, Problem};
-use crate::scene::{FRAME_MS, Flow, Micros, pace};
-use crate::sim::{ClockEvent, Event, Schedule, Time, Timing, Waiting, World};
-use crate::text::say;
+use crate::{AppState, Page, Problem};
+use scene::{FRAME_MS, Flow, Micros, pace};
+use sim::{ClockEvent, Event, Schedule, Time, Timing, Waiting, World};
 use std::rc::Rc;
+use text::say;
 
 /// The most steps that one frame takes, so that the page stays responsive.
 const FRAME_STEPS_MAX: usize = 500;
@@ -24,14 +24,14 @@ pub enum ClockAction {
 
 /// The stage's clock, where it has run on since the last event.
 #[derive(Clone, Debug)]
-pub(in crate::app) struct Playhead {
+pub(crate) struct Playhead {
     world: Rc<World>,
     time: Micros,
 }
 
 impl AppState {
     /// The time on the stage's clock, if time is on.
-    pub(crate) fn shown_time(&self) -> Option<Micros> {
+    pub fn shown_time(&self) -> Option<Micros> {
         let world = self.shown_history()?.world();
         let playhead = self.playhead.as_ref().filter(|stored| Rc::ptr_eq(&stored.world, world));
         playhead.map(|current| current.time).or(world.time().map(Micros::from))
@@ -51,7 +51,7 @@ impl AppState {
     }
 
     /// The next frame, if a timed run is playing in the sandbox.
-    pub(crate) fn flow(&self) -> Option<Flow> {
+    pub fn flow(&self) -> Option<Flow> {
         let Page::Sandbox(sandbox) = &self.page else { return None };
         let from = self.shown_time().filter(|_| sandbox.session.is_playing)?;
         let world = sandbox.session.history.world();
@@ -87,7 +87,7 @@ impl AppState {
     }
 
     /// Makes the run catch up with the stage's clock, so that an action by hand happens at the time that is shown.
-    pub(in crate::app) fn catch_up_with_playhead(&mut self) {
+    pub(crate) fn catch_up_with_playhead(&mut self) {
         let (Some(shown), Some(session)) = (self.shown_time(), self.session_mut()) else { return };
         let behind = shown.rounded_down() - session.history.world().time().unwrap_or_default();
         if behind > Time::ZERO {
@@ -96,7 +96,7 @@ impl AppState {
         self.playhead = None;
     }
 
-    pub(in crate::app) fn act_on_clock(&mut self, action: ClockAction) {
+    pub(crate) fn act_on_clock(&mut self, action: ClockAction) {
         let Some(world) = self.session().map(|session| Rc::clone(session.history.world())) else { return };
         match action {
             ClockAction::TogglePanel if world.time().is_some() => self.is_clock_open ^= true,

@@ -1,16 +1,16 @@
 //! Stepping, playing and jumping.
 
 use super::duel::{DuelAnswer, end_duel, rivals};
-use crate::app::course::Study;
-use crate::app::lecture::Lectures;
-use crate::app::{AppState, Jump, LessonPage, Page, Playback, Sandbox, Session};
-use crate::scene::Target;
-use crate::scene::protocols::depiction;
-use crate::sim::{History, Schedule};
-use crate::text::say;
+use crate::course::Study;
+use crate::lecture::Lectures;
+use crate::{AppState, Jump, LessonPage, Page, Playback, Sandbox, Session};
+use scene::Target;
+use scene::protocols::depiction;
+use sim::{History, Schedule};
+use text::say;
 
 impl AppState {
-    pub(in crate::app) fn control_playback(&mut self, playback: Playback) {
+    pub(crate) fn control_playback(&mut self, playback: Playback) {
         match playback {
             Playback::Step => self.with_undo(|state| state.step(false)),
             Playback::Tick => match self.flow() {
@@ -44,7 +44,7 @@ impl AppState {
         }
     }
 
-    pub(in crate::app) fn jump(&mut self, jump: Jump) {
+    pub(crate) fn jump(&mut self, jump: Jump) {
         if jump == Jump::Back && self.page.undo_run_to() {
             return;
         }
@@ -134,7 +134,7 @@ impl AppState {
     }
 
     /// The scheduler must keep to a challenge's bounds.
-    pub(in crate::app) fn refuses_next_event(&mut self) -> bool {
+    pub(crate) fn refuses_next_event(&mut self) -> bool {
         let next = self.active_challenge().and_then(|_| self.session()?.next_event());
         next.is_some_and(|event| self.refuses(&event))
     }
@@ -158,7 +158,7 @@ impl AppState {
         page.has_just_decided() || page.task().is_some_and(|task| [task.start, task.end].contains(&page.stop))
     }
 
-    pub(crate) fn is_playing(&self) -> bool {
+    pub fn is_playing(&self) -> bool {
         self.session().is_some_and(|session| session.is_playing)
     }
 
@@ -204,7 +204,7 @@ impl AppState {
             self.is_duelling()
         };
         if !is_answerable {
-            self.problem = Some(crate::app::Problem::NoDuel);
+            self.problem = Some(crate::Problem::NoDuel);
             return;
         }
         self.explore();
@@ -233,7 +233,7 @@ impl AppState {
     }
 
     /// Whether playback has reached the end of a consequence. The scheduler would otherwise continue the run.
-    pub(in crate::app) fn is_at_consequence_end(&self) -> bool {
+    pub(crate) fn is_at_consequence_end(&self) -> bool {
         self.page.is_sandbox_at(self.consequence_end)
     }
 
@@ -250,7 +250,7 @@ impl AppState {
     }
 
     /// Runs a cursor move and records it for undo.
-    pub(in crate::app) fn with_undo(&mut self, move_cursor: impl FnOnce(&mut Self)) {
+    pub(crate) fn with_undo(&mut self, move_cursor: impl FnOnce(&mut Self)) {
         let from = self.session().map(|session| session.history.cursor());
         move_cursor(self);
         if let Some((from, session)) = from.zip(self.session_mut()) {

@@ -1,6 +1,6 @@
 //! Undo and redo across a new run. Within a run, its history does both.
 
-use crate::app::Sandbox;
+use crate::Sandbox;
 use std::rc::Rc;
 
 impl Sandbox {

@@ -1,10 +1,10 @@
 //! The heights of questions and tasks on a slide, in em. They match `presentation.css`.
 
 use super::pages::{GAP, LINE, text_height};
-use crate::lesson::Inline;
-use crate::lesson::{self, Question, Task};
-use crate::scene::typesetting::count;
-use crate::text::say;
+use lesson::Inline;
+use lesson::{Question, Task};
+use scene::typesetting::count;
+use text::say;
 
 /// The space that an answer's button takes around its text.
 const BUTTON_WIDTH: f32 = 4.2;

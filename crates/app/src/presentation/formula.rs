@@ -1,7 +1,7 @@
 //! Estimates the height of a formula from its structure. Lengths are in em, and err on the high side.
 
-use crate::lesson::MathStyle;
-use crate::lesson::typeset;
+use lesson::MathStyle;
+use lesson::typeset;
 use roxmltree::{Document, Node};
 
 /// The height of a line of plain symbols.

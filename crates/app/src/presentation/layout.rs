@@ -9,17 +9,17 @@
 use super::cards;
 use super::pages::{self, GAP, LINE};
 use super::slides::Slides;
-use crate::app::{LessonPage, Page, PlayedLesson, PresentationState, PresentationView};
-use crate::lesson::Block;
-use crate::lesson::{self, Item};
-use crate::protocol::{NodeSet, Role};
-use crate::scene::typesetting::count;
-use crate::scene::{self, GridFormat, GridKind, Medium, Size, View, stage_room, unsafe_rules};
-use crate::sim::{History, MomentId, Step, World};
-use crate::text::Label as _;
-use crate::text::Terms;
+use crate::{LessonPage, Page, PlayedLesson, PresentationState, PresentationView};
+use lesson::Block;
+use lesson::Item;
+use protocol::{NodeSet, Role};
+use scene::typesetting::count;
+use scene::{GridFormat, GridKind, Medium, Size, View, stage_room, unsafe_rules};
+use sim::{History, MomentId, Step, World};
 use std::cell::RefCell;
 use std::rc::Rc;
+use text::Label as _;
+use text::Terms;
 
 /// The height of the title.
 const HEAD: f32 = 3.3;
@@ -53,7 +53,7 @@ const LOGS_SHARE_MAX: f32 = 0.4;
 /// The place of the ballot table or log grid.
 #[derive(Clone, Copy, Debug, PartialEq, Eq, strum::IntoStaticStr)]
 #[strum(serialize_all = "kebab-case")]
-pub(crate) enum GridPlace {
+pub enum GridPlace {
     Beside,
     Below,
     /// Instead of the stage.
@@ -64,7 +64,7 @@ type PlacedGrid = (GridPlace, GridFormat);
 
 /// The layout of a part's slides, or of the sandbox.
 #[derive(Clone, Debug, PartialEq)]
-pub(crate) struct SlideLayout {
+pub struct SlideLayout {
     /// The screen below the title.
     pub body: Size,
     /// The room for text below the picture.
@@ -113,7 +113,7 @@ impl PartialEq for Subject {
 
 /// The latest layout. Copies of the state share it.
 #[derive(Clone, Debug, Default)]
-pub(in crate::app) struct LayoutCache(Rc<RefCell<Option<(Inputs, SlideLayout)>>>);
+pub(crate) struct LayoutCache(Rc<RefCell<Option<(Inputs, SlideLayout)>>>);
 
 impl Slides {
     /// The font size of the narration in pixels, as `presentation.css` sets `--slide-text`.
@@ -150,7 +150,7 @@ impl Slides {
                 && matches!(page, Page::Sandbox(_)),
             terms: session.terms,
             hidden: session.lanes.hidden(),
-            language: crate::text::current_language().to_string(),
+            language: text::current_language().to_string(),
         };
         let mut cache = self.layout.0.borrow_mut();
         if cache.as_ref().is_none_or(|(known, _)| *known != inputs) {
@@ -478,7 +478,7 @@ impl BandHeights {
                 item.task().map(|task| cards::task(task, width))
             };
             let height = pages::height(&super::slides::blocks(super::prose(item)), width);
-            if page.part().delay(index) > 0 {
+            if super::narration::delay(page.part(), index) > 0 {
                 delayed_height = height;
                 wanted = wanted.max(height + step_height);
             } else {

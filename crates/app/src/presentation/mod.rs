@@ -16,7 +16,7 @@ pub(crate) mod slides;
 
 use super::feature::Claim;
 use super::{Effect, Jump, LessonPage, Playback, Request, ViewChange};
-use crate::lesson::{Block, Item};
+use lesson::{Block, Item};
 
 /// The state of presentation mode.
 #[expect(clippy::struct_excessive_bools, reason = "the flags are independent")]

@@ -6,9 +6,9 @@
 
 use super::prose;
 use super::slides::blocks;
-use crate::app::{Context, LessonPage};
-use crate::lesson::{Block, Inline};
-use crate::lesson::{Item, Part};
+use crate::{Context, LessonPage};
+use lesson::{Block, Inline};
+use lesson::{Item, Part};
 
 /// The words with which a request to watch begins. A lesson need not be in the page's language.
 const CUE_WORDS: [&str; 4] = ["Watch ", "Beobachte", "Achte ", "Sieh zu"];
@@ -39,23 +39,19 @@ pub(super) fn split_at_cue(block: Block) -> (Block, Option<Block>) {
     (block, None)
 }
 
-impl Part {
-    /// The number of stops for which an item waits on a slide.
-    pub(super) fn delay(&self, item: usize) -> usize {
-        let script = self.items[item + 1..].iter().take_while(|next| matches!(next, Item::Run(_)));
-        let stops = script.map(Item::stop_count).sum();
-        let Some(block @ Block::Paragraph(_)) = prose(&self.items[item]).filter(|_| stops > 0).cloned()
-        else {
-            return 0;
-        };
-        let text = block.plain();
-        let looks_ahead =
-            text.trim_end().ends_with('?') || CUE_WORDS.iter().any(|word| text.starts_with(word));
-        let previous = self.items[..item].iter().rfind(|earlier| prose(earlier).is_none());
-        let explains_task_or_figure =
-            previous.is_some_and(|earlier| earlier.task().is_some() || earlier.is_picture());
-        if looks_ahead || explains_task_or_figure || block.is_picture() { 0 } else { stops }
-    }
+/// The number of stops for which an item waits on a slide.
+pub(super) fn delay(part: &Part, item: usize) -> usize {
+    let script = part.items[item + 1..].iter().take_while(|next| matches!(next, Item::Run(_)));
+    let stops = script.map(Item::stop_count).sum();
+    let Some(block @ Block::Paragraph(_)) = prose(&part.items[item]).filter(|_| stops > 0).cloned() else {
+        return 0;
+    };
+    let text = block.plain();
+    let looks_ahead = text.trim_end().ends_with('?') || CUE_WORDS.iter().any(|word| text.starts_with(word));
+    let previous = part.items[..item].iter().rfind(|earlier| prose(earlier).is_none());
+    let explains_task_or_figure =
+        previous.is_some_and(|earlier| earlier.task().is_some() || earlier.is_picture());
+    if looks_ahead || explains_task_or_figure || block.is_picture() { 0 } else { stops }
 }
 
 impl LessonPage {
@@ -63,13 +59,13 @@ impl LessonPage {
     pub(super) fn due(&self, item: usize, pacing: Pacing) -> usize {
         let revealed =
             self.played.run.stops.partition_point(|stop| (stop.part, stop.items) <= (self.at().part, item));
-        revealed + if pacing == Pacing::PictureFirst { self.part().delay(item) } else { 0 }
+        revealed + if pacing == Pacing::PictureFirst { delay(self.part(), item) } else { 0 }
     }
 
     /// The paragraph that is waiting for its script, and the one whose script has just ended.
     fn delayed(&self, pacing: Pacing) -> [Option<&Block>; 2] {
         let delayed = (0..self.readable().len())
-            .filter(|&item| pacing == Pacing::PictureFirst && self.part().delay(item) > 0);
+            .filter(|&item| pacing == Pacing::PictureFirst && delay(self.part(), item) > 0);
         let waiting = delayed.clone().rfind(|&item| self.due(item, pacing) > self.stop);
         let released = delayed.clone().rfind(|&item| self.due(item, pacing) == self.stop);
         [waiting, released].map(|item| prose(&self.readable()[item?]))
@@ -87,7 +83,7 @@ impl LessonPage {
     }
 
     /// Whether the latest text led up to a question. It may no longer be true once the run has moved on.
-    pub(in crate::app) fn has_passed_question(&self) -> bool {
+    pub(crate) fn has_passed_question(&self) -> bool {
         self.readable()
             .iter()
             .rfind(|item| !matches!(item, Item::Run(_)))
@@ -95,7 +91,7 @@ impl LessonPage {
     }
 
     /// The stop at which the latest text appeared.
-    pub(in crate::app) fn story_origin(&self) -> usize {
+    pub(crate) fn story_origin(&self) -> usize {
         let latest = self.readable().iter().rposition(|item| prose(item).is_some());
         latest.map_or(0, |item| self.due(item, Pacing::WordsFirst))
     }
@@ -113,7 +109,7 @@ impl LessonPage {
     }
 
     /// Whether a part opens with nothing but its title, so that its slide would only repeat the last one.
-    pub(in crate::app) fn opens_in_silence(&self) -> bool {
+    pub(crate) fn opens_in_silence(&self) -> bool {
         let has_only_text = self.visible().iter().all(|item| !item.is_graded() && !item.is_picture());
         let has_steps = self.part().items.iter().any(|item| item.stop_count() > 0);
         self.stop == self.first_stop(self.at().part)

@@ -3,9 +3,9 @@
 //! Lengths are in em of the text's font size, and match `presentation.css`.
 
 use super::formula;
-use crate::lesson::{Block, Cell, Inline, MathStyle};
-use crate::scene::Size;
-use crate::scene::typesetting::{Font, count};
+use lesson::{Block, Cell, Inline, MathStyle};
+use scene::Size;
+use scene::typesetting::{Font, count};
 
 pub(super) const LINE: f32 = 1.25;
 /// The space between two blocks.
@@ -290,7 +290,7 @@ mod tests {
         let pages = paginate(vec![Block::List(Some(1), vec![item(); 3])], AREA, 0.0);
         assert_eq!(pages[1], [Block::List(Some(3), vec![item()])]);
         let row = |text: &str| {
-            vec![Cell { alignment: crate::lesson::Alignment::Left, content: vec![Inline::Text(text.into())] }]
+            vec![Cell { alignment: lesson::Alignment::Left, content: vec![Inline::Text(text.into())] }]
         };
         let pages =
             paginate(vec![Block::Table(["H", "a", "b"].map(row).into())], Size { height: 3.5, ..AREA }, 0.0);

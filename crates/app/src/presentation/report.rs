@@ -4,19 +4,18 @@
 //! presses. See `docs/reference/embedding.md`.
 
 use super::slides::Slides;
-use crate::app::class::Classroom;
-use crate::app::lecture::{Bookmark, Direction, LectureAction};
-use crate::app::lesson::page::WayBack;
-use crate::app::node_view::say_of_observer;
-use crate::app::what_if::WhatIf;
-use crate::app::{
+use crate::class::Classroom;
+use crate::lecture::{Bookmark, Direction, LectureAction};
+use crate::lesson::page::WayBack;
+use crate::node_view::say_of_observer;
+use crate::what_if::WhatIf;
+use crate::{
     AppState, Jump, KeyPress, Layout, LessonPage, Page, Playback, PresentationAction, PresentationState,
     Request, TaskStatus, is_enabled, request_for,
 };
-use crate::lesson::{Block, Inline, Item};
-use crate::protocol::saturating_u32;
-use crate::scene;
-use crate::text::say;
+use lesson::{Block, Inline, Item};
+use protocol::saturating_u32;
+use text::say;
 
 /// A description of the current moment.
 #[derive(Clone, Debug, PartialEq, Eq)]
@@ -66,7 +65,7 @@ impl PresenterReport {
     }
 
     fn of_page(state: &AppState) -> Option<Self> {
-        if let Some(crate::app::Section::Compare(script)) = state.page.section() {
+        if let Some(crate::Section::Compare(script)) = state.page.section() {
             return Some(script.report(state.address(), state.presentation.is_blank));
         }
         if let Some(page) = state.context().measurement() {
@@ -133,7 +132,7 @@ fn prediction_question(state: &AppState) -> Option<AudienceQuestion> {
 fn lesson_question(state: &AppState, item: usize) -> Option<AudienceQuestion> {
     let Page::Lesson(page) = &state.page else { return None };
     let Item::Ask(question) = page.visible().get(item)? else { return None };
-    let answer = |(choice, answer): (usize, &crate::lesson::Choice)| {
+    let answer = |(choice, answer): (usize, &lesson::Choice)| {
         (Inline::plain(&answer.text), page.hands_for(item, choice))
     };
     Some(AudienceQuestion {

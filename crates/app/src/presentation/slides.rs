@@ -4,15 +4,15 @@ use super::cards;
 use super::layout::{LayoutCache, STEP, SlideLayout};
 use super::narration::{Pacing, split_at_cue};
 use super::pages::{self, paginate};
-use crate::app::lecture::ItemView;
-use crate::app::{
+use crate::lecture::ItemView;
+use crate::{
     AppState, Effect, Exhibit, Jump, LayoutChange, LessonPage, Playback, Request, TaskStatus, ViewChange,
 };
-use crate::lesson::{Block, Inline};
-use crate::lesson::{Item, Question};
-use crate::protocol::Role;
-use crate::scene::{self, ProofStep, Size, invitation};
-use crate::sim::MomentId;
+use lesson::{Block, Inline};
+use lesson::{Item, Question};
+use protocol::Role;
+use scene::{ProofStep, Size, invitation};
+use sim::MomentId;
 
 /// The font size of a slide without a stage, relative to the narration's, and its margins.
 const TEXT_SCALE: f32 = 1.4;
@@ -23,7 +23,7 @@ const CROWDED_SHARE: f32 = 0.66;
 
 /// The screen, and the place among the current stop's slides.
 #[derive(Clone, Debug)]
-pub(in crate::app) struct Slides {
+pub(crate) struct Slides {
     pub screen: Size,
     index: usize,
     /// The stop that the index belongs to.
@@ -45,7 +45,7 @@ impl Default for Slides {
 /// What a slide shows besides its text.
 #[derive(Clone, Copy, Debug, Default, PartialEq, Eq, strum::IntoStaticStr)]
 #[strum(serialize_all = "kebab-case")]
-pub(crate) enum Backdrop {
+pub enum Backdrop {
     /// The stage or the diagram, with the text below.
     #[default]
     Picture,
@@ -56,7 +56,7 @@ pub(crate) enum Backdrop {
 
 /// The question or task on a slide.
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
-pub(crate) enum SlideCard {
+pub enum SlideCard {
     /// The index of the question in its part, and the number of columns for its answers.
     Question(usize, usize),
     Task,
@@ -65,7 +65,7 @@ pub(crate) enum SlideCard {
 
 /// The content of a slide, from top to bottom.
 #[derive(Clone, Debug, Default, PartialEq)]
-pub(crate) struct Slide {
+pub struct Slide {
     pub backdrop: Backdrop,
     pub text: Vec<Block>,
     /// The factor by which to shrink a formula that is taller than the slide.
@@ -134,7 +134,7 @@ impl AppState {
         }
     }
 
-    pub(crate) fn slide_layout(&self) -> Option<SlideLayout> {
+    pub fn slide_layout(&self) -> Option<SlideLayout> {
         let wants_grid = if self.exhibit().is_some() || self.observer().is_some() {
             Some(false)
         } else {
@@ -152,7 +152,7 @@ impl AppState {
     }
 
     /// Returns the slide to show.
-    pub(crate) fn slide(&self) -> Slide {
+    pub fn slide(&self) -> Slide {
         let mut slides = self.slides();
         slides.truncate(self.slides.index + 1);
         slides.pop().unwrap_or_default()
@@ -164,18 +164,18 @@ impl AppState {
         (self.slides.index.min(count - 1), count)
     }
 
-    pub(in crate::app) fn show_slide(&mut self, index: usize) {
+    pub(crate) fn show_slide(&mut self, index: usize) {
         self.slides.index = index;
         self.slides.place = self.slide_place();
     }
 
     /// Whether this is the last slide with feedback on the stop's question.
-    pub(in crate::app) fn ends_feedback(&self) -> bool {
+    pub(crate) fn ends_feedback(&self) -> bool {
         self.slides().iter().rposition(|slide| !slide.feedback.is_empty()) == Some(self.slide_and_count().0)
     }
 
     /// Shows the stop's next or previous slide, if the request is a step and there is one.
-    pub(in crate::app) fn turn_slide(&self, request: &Request) -> Option<Vec<Effect>> {
+    pub(crate) fn turn_slide(&self, request: &Request) -> Option<Vec<Effect>> {
         let is_ahead = match request {
             Request::Playback(Playback::Step) => true,
             Request::Playback(Playback::Tick) if self.page.shown_lesson().is_some() => true,
@@ -189,7 +189,7 @@ impl AppState {
     }
 
     /// A proof that the lecturer has opened ends with Escape, or with a step beyond its slides.
-    pub(in crate::app) fn close_proof(&self, request: &Request) -> Option<Vec<Effect>> {
+    pub(crate) fn close_proof(&self, request: &Request) -> Option<Vec<Effect>> {
         let is_item = self.layout().item_view == Some(ItemView::Proof) && !self.is_in_what_if();
         let leaves = [Playback::Step.into(), Jump::Back.into(), ViewChange::Close.into()].contains(request);
         (leaves && !is_item && self.exhibit() == Some(Exhibit::Proof))
@@ -235,7 +235,7 @@ impl AppState {
     }
 
     /// Starts at a new stop's first slide, or at its last one after a step back.
-    pub(in crate::app) fn follow_slides(&mut self, is_back: bool) {
+    pub(crate) fn follow_slides(&mut self, is_back: bool) {
         if self.slide_place() != self.slides.place {
             self.show_slide(if is_back { self.slide_and_count().1 - 1 } else { 0 });
         }
@@ -415,7 +415,7 @@ fn merged(slides: Vec<Slide>) -> Slide {
 
 impl SlideLayout {
     /// Returns the table's format on a slide. Above a conclusion, it takes the room that the text leaves.
-    pub(crate) fn grid_format(&self, slide: &Slide) -> Option<scene::GridFormat> {
+    pub fn grid_format(&self, slide: &Slide) -> Option<scene::GridFormat> {
         let (_, format) = self.grid?;
         Some(match slide.backdrop {
             Backdrop::Picture => format,
@@ -525,8 +525,8 @@ impl LessonPage {
 #[cfg(test)]
 mod tests {
     use super::*;
-    use crate::app::{Navigation, PresentationAction, Progress, Simulation};
-    use crate::lesson::Catalogue;
+    use crate::{Navigation, PresentationAction, Progress, Simulation};
+    use lesson::Catalogue;
 
     fn presented(address: &str) -> AppState {
         let mut state = AppState::new(Progress::default());

@@ -1,14 +1,14 @@
 //! Updates the state that follows from other state, once after every request.
 
-use crate::app::class::Classroom;
-use crate::app::course::Studied;
-use crate::app::lecture::Lectures;
-use crate::app::lesson::cache::Library;
-use crate::app::lesson::task::Mover;
-use crate::app::measurement::Measuring;
-use crate::app::playback::advance::Advance;
-use crate::app::sandbox::guided_duel::follow_guided_duel;
-use crate::app::{AppState, DialogKind, Jump, Page, Playback, Request, Simulation};
+use crate::class::Classroom;
+use crate::course::Studied;
+use crate::lecture::Lectures;
+use crate::lesson::cache::Library;
+use crate::lesson::task::Mover;
+use crate::measurement::Measuring;
+use crate::playback::advance::Advance;
+use crate::sandbox::guided_duel::follow_guided_duel;
+use crate::{AppState, DialogKind, Jump, Page, Playback, Request, Simulation};
 
 /// What the derived state must know about the request.
 #[derive(Default)]

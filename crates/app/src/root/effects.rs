@@ -1,10 +1,10 @@
 //! Makes the changes that features ask for.
 
 use super::modes::Source;
-use crate::app::{AppState, Effect, Page};
+use crate::{AppState, Effect, Page};
 
 impl AppState {
-    pub(in crate::app) fn perform(&mut self, effects: impl IntoIterator<Item = Effect>) {
+    pub(crate) fn perform(&mut self, effects: impl IntoIterator<Item = Effect>) {
         for effect in effects {
             self.perform_one(effect);
         }

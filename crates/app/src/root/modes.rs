@@ -1,10 +1,10 @@
 //! Decides who gets a step, Back or Escape.
 
-use crate::app::class::Classroom;
-use crate::app::feature::Claim;
-use crate::app::lecture::{LectureDialog, Lectures};
-use crate::app::what_if::WhatIf;
-use crate::app::{AppState, DialogKind, Effect, Request, ViewChange};
+use crate::class::Classroom;
+use crate::feature::Claim;
+use crate::lecture::{LectureDialog, Lectures};
+use crate::what_if::WhatIf;
+use crate::{AppState, DialogKind, Effect, Request, ViewChange};
 
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
 pub enum Mode {
@@ -63,7 +63,7 @@ const WHOLE_RUN_COMMANDS: [&str; 7] = ["what-if", "time", "grid", "details", "ch
 
 /// Where a request comes from.
 #[derive(Clone, Copy, PartialEq)]
-pub(in crate::app) enum Source {
+pub(crate) enum Source {
     User,
     /// Page Up or Page Down, which move through a lecture even where the arrows move through a run.
     PageKey,
@@ -148,7 +148,7 @@ impl AppState {
     }
 
     /// Whether the modes in front let a key reach its command.
-    pub(in crate::app) fn admits_key(&self, key: &str, command: &str) -> bool {
+    pub(crate) fn admits_key(&self, key: &str, command: &str) -> bool {
         // A dialog's own shortcut closes it.
         let closes_dialog = match (self.dialog, self.lectures.dialog) {
             (Some(DialogKind::Help), _) => key == "?",

@@ -1,9 +1,9 @@
 //! Keeps the page beneath *What if…*, so that leaving it shows the slide as it was.
 
-use crate::app::what_if::linked;
-use crate::app::{AppState, Exhibit, Layout, Page, Sandbox, Session};
-use crate::text::say;
+use crate::what_if::linked;
+use crate::{AppState, Exhibit, Layout, Page, Sandbox, Session};
 use std::rc::Rc;
+use text::say;
 
 /// The class's votes, the scores and the preferences are not restored, because they may change meanwhile.
 #[derive(Debug)]

@@ -1,26 +1,26 @@
 //! Answers the questions that involve more than one feature, or a feature and the screen.
 
-use crate::app::checker::challenges::ChallengeRun;
-use crate::app::class::follow::ShownSlide;
-use crate::app::construction::{AttemptView, BeatView, Places};
-use crate::app::course::Studied;
-use crate::app::lecture::Clip;
-use crate::app::lecture::player::Player;
-use crate::app::node_view::{PossibleView, say_of_observer};
-use crate::app::{
+use crate::checker::challenges::ChallengeRun;
+use crate::class::follow::ShownSlide;
+use crate::construction::{AttemptView, BeatView, Places};
+use crate::course::Studied;
+use crate::lecture::Clip;
+use crate::lecture::player::Player;
+use crate::node_view::{PossibleView, say_of_observer};
+use crate::{
     Announcement, AppState, ChallengeView, Context, DuelHint, FindingView, Focus, LabView, LessonPage,
     OptionOrder, Page, Request, Score, TaskView, TimeTab, TimeView, TourStop, VerdictsView, WhatIfView,
 };
-use crate::check::Experiment;
-use crate::lesson::{Block, Entry};
-use crate::protocol::NodeId;
-use crate::protocol::script::LabStage;
-use crate::scene::{RoundRow, own_knowledge, who_knows};
-use crate::sim::{Distribution, History, Restrictions};
+use check::Experiment;
+use lesson::{Block, Entry};
+use protocol::NodeId;
+use protocol::script::LabStage;
+use scene::{RoundRow, own_knowledge, who_knows};
+use sim::{Distribution, History, Restrictions};
 use std::rc::Rc;
 
 impl AppState {
-    pub(crate) fn context(&self) -> Context<'_> {
+    pub fn context(&self) -> Context<'_> {
         Context {
             page: &self.page,
             guess: self.guess.as_ref(),
@@ -31,20 +31,20 @@ impl AppState {
         }
     }
 
-    pub(crate) fn shows_article(&self) -> bool {
+    pub fn shows_article(&self) -> bool {
         self.context().shows_article()
     }
 
-    pub(crate) fn shows_cluster(&self) -> bool {
+    pub fn shows_cluster(&self) -> bool {
         self.context().shows_cluster()
     }
 
-    pub(crate) fn is_in_what_if(&self) -> bool {
+    pub fn is_in_what_if(&self) -> bool {
         self.origin.is_some()
     }
 
     /// Whether the question's screen covers the run.
-    pub(crate) fn is_asking_what_if(&self) -> bool {
+    pub fn is_asking_what_if(&self) -> bool {
         self.what_if.is_asking()
     }
 
@@ -58,12 +58,12 @@ impl AppState {
     }
 
     /// The lecture that is being shown, even during a detour from it.
-    pub(crate) fn player(&self) -> Option<&Player> {
+    pub fn player(&self) -> Option<&Player> {
         self.lectures.player()
     }
 
     /// Like [`Self::player`], but only while the page is the item's own.
-    pub(crate) fn shown_lecture(&self) -> Option<&Player> {
+    pub fn shown_lecture(&self) -> Option<&Player> {
         self.lectures.shown(self.context())
     }
 
@@ -91,7 +91,7 @@ impl AppState {
     }
 
     /// The student's work on the open lesson.
-    pub(crate) fn studied(&self) -> Option<Studied<'_>> {
+    pub fn studied(&self) -> Option<Studied<'_>> {
         Some(self.study.at(self.page.shown_lesson()?, self.context().into()))
     }
 
@@ -118,7 +118,7 @@ impl AppState {
         self.page.shown_lesson()?.current_question()
     }
 
-    pub(crate) fn active_challenge(&self) -> Option<ChallengeRun<'_>> {
+    pub fn active_challenge(&self) -> Option<ChallengeRun<'_>> {
         self.checker.challenge_in(self.session()?)
     }
 
@@ -141,7 +141,7 @@ impl AppState {
             .filter(|_| !self.progress.reads_tables && self.observer().is_none())
     }
 
-    pub(crate) fn shows_class_panel(&self) -> bool {
+    pub fn shows_class_panel(&self) -> bool {
         let is_first_item = self.player().is_none_or(|player| player.place.item == 0);
         self.class().is_some_and(|class| class.shows_panel(is_first_item, self.context()))
     }
@@ -239,7 +239,7 @@ impl AppState {
     }
 
     /// Whether the page has no script to follow, so that only the page keys move through the lecture.
-    pub(in crate::app) fn is_improvising(&self) -> bool {
+    pub(crate) fn is_improvising(&self) -> bool {
         let is_scripted = self.page.shown_lesson().is_some_and(LessonPage::follows_script);
         // A class's vote leads through its wrong answer by itself.
         let is_led = self.is_at_consequence_end() && self.class().is_some_and(|class| class.is_on_detour());

@@ -2,20 +2,20 @@
 
 use super::derived::Gesture;
 use super::modes::{MODES, Mode, Source};
-use crate::app::course::{Scoring, Study};
-use crate::app::feature::Claim;
-use crate::app::homework::HandIn;
-use crate::app::lab::import_code;
-use crate::app::lecture::{LectureAction, Lectures};
-use crate::app::lesson::cache::Library;
-use crate::app::measurement::Measuring;
-use crate::app::what_if::WhatIf;
-use crate::app::{
+use crate::course::{Scoring, Study};
+use crate::feature::Claim;
+use crate::homework::HandIn;
+use crate::lab::import_code;
+use crate::lecture::{LectureAction, Lectures};
+use crate::lesson::cache::Library;
+use crate::measurement::Measuring;
+use crate::what_if::WhatIf;
+use crate::{
     AppState, Backup, Context, Effect, LessonPage, Page, Playback, PresentationAction, Problem, Quiz,
     Request, TimeChange, Transfer, ViewChange,
 };
-use crate::text::say;
 use std::rc::Rc;
+use text::say;
 
 impl AppState {
     /// Handles a request. One that fails sets a [`Problem`] and changes nothing else.
@@ -145,10 +145,7 @@ impl AppState {
     }
 
     /// Lets a feature read the screen while it changes itself. Rust needs it to be out of the state for that time.
-    pub(in crate::app) fn with_context<F: Default, R>(
-        &mut self,
-        update: impl FnOnce(&mut F, Context<'_>) -> R,
-    ) -> R
+    pub(crate) fn with_context<F: Default, R>(&mut self, update: impl FnOnce(&mut F, Context<'_>) -> R) -> R
     where
         Self: AsMut<F>,
     {
@@ -159,7 +156,7 @@ impl AppState {
     }
 
     /// Like [`Self::with_context`], for a feature that also loads lessons.
-    pub(in crate::app) fn with_library<F: Default, R>(
+    pub(crate) fn with_library<F: Default, R>(
         &mut self,
         update: impl FnOnce(&mut F, Context<'_>, &mut Library<'_>) -> R,
     ) -> R
@@ -174,14 +171,14 @@ impl AppState {
     }
 
     /// Lends the open lesson, if there is one, to the course.
-    pub(in crate::app) fn with_lesson(&mut self, update: impl FnOnce(&mut Study, &mut LessonPage, Scoring)) {
+    pub(crate) fn with_lesson(&mut self, update: impl FnOnce(&mut Study, &mut LessonPage, Scoring)) {
         let scoring = Scoring::from(self.context());
         if let Page::Lesson(page) = &mut self.page {
             update(&mut self.study, page, scoring);
         }
     }
 
-    pub(in crate::app) fn handle_quiz(&mut self, quiz: Quiz) {
+    pub(crate) fn handle_quiz(&mut self, quiz: Quiz) {
         match quiz {
             Quiz::Answer { item, choice } => {
                 self.with_lesson(|study, page, scoring| study.answer(item, choice, page, scoring));
@@ -214,7 +211,7 @@ impl AppState {
             Transfer::ExportBackup(stored) => vec![self.export_backup(&stored)],
             Transfer::Stored(kind, stored) => self.follow_storage(kind, stored),
             Transfer::DeleteRuns => {
-                self.saved = crate::app::Saved::default();
+                self.saved = crate::Saved::default();
                 Vec::new()
             }
             Transfer::StorageRefused(kinds) => {
@@ -237,9 +234,9 @@ impl AppState {
             self.import_backup(text);
         } else if HandIn::is_meant(text) {
             self.problem = Some(Problem::Refused(say("hand-in-not-opened", &[])));
-        } else if crate::lesson::is_lecture(text) {
+        } else if lesson::is_lecture(text) {
             return self.lectures.import(text);
-        } else if crate::lesson::is_lesson(text) {
+        } else if lesson::is_lesson(text) {
             self.import_lesson(text, None);
         } else {
             self.requests.open_run(text);

@@ -1,8 +1,8 @@
 //! The cluster form's draft, which holds the input as typed until it is applied.
 
-use crate::protocol::synod::{Config, ProposerConfig, Setting};
-use crate::protocol::{Map, Member, Setup, Value, script};
-use crate::share::{ClusterError, escaped, parse_cluster};
+use lesson::share::{ClusterError, escaped, parse_cluster};
+use protocol::synod::{Config, ProposerConfig, Setting};
+use protocol::{Map, Member, Setup, Value, script};
 
 /// The settings of a cluster that is being edited.
 #[derive(Clone, Debug, PartialEq, Eq)]
@@ -54,7 +54,7 @@ pub struct WordsDraft {
 }
 
 impl WordsDraft {
-    pub(crate) fn setup(&self) -> &Setup {
+    pub fn setup(&self) -> &Setup {
         &self.setup
     }
 
@@ -214,7 +214,7 @@ impl ApartDraft {
 #[cfg(test)]
 mod tests {
     use super::*;
-    use crate::share::default_cluster;
+    use lesson::share::default_cluster;
 
     fn apart(setup: &Setup) -> ApartDraft {
         match Draft::of(setup) {

@@ -3,15 +3,15 @@
 use super::guided_duel::{new_cluster, new_sandbox};
 use super::reconfigure::Reconfiguration;
 use super::restrictions::describe_bans;
-use crate::app::{AppState, KeyHint, Page, Problem, Quiz, Sandbox, Session, Simulation};
-use crate::protocol::{NodeId, Setup};
-use crate::scene::{Target, Verb, early_expiry_notice, neighbour_setup, offer_for, shared_ballot_notice};
-use crate::sim::{ClockEvent, Event, Schedule, transpose};
-use crate::text::{Terms, say};
+use crate::{AppState, KeyHint, Page, Problem, Quiz, Sandbox, Session, Simulation};
+use protocol::{NodeId, Setup};
+use scene::{Target, Verb, early_expiry_notice, neighbour_setup, offer_for, shared_ballot_notice};
+use sim::{ClockEvent, Event, Schedule, transpose};
 use std::rc::Rc;
+use text::{Terms, say};
 
 impl AppState {
-    pub(in crate::app) fn simulate(&mut self, simulation: Simulation) {
+    pub(crate) fn simulate(&mut self, simulation: Simulation) {
         let is_by_hand = !matches!(
             simulation,
             Simulation::Finish(_)
@@ -83,7 +83,7 @@ impl AppState {
     }
 
     /// Makes a move by hand, which happens now.
-    pub(in crate::app) fn act(&mut self, event: &Event) {
+    pub(crate) fn act(&mut self, event: &Event) {
         if let Some(event) = self.session().map(|session| session.history.world().by_hand(event.clone())) {
             self.apply_event(&event);
         }
@@ -189,7 +189,7 @@ impl AppState {
     }
 
     /// Whether an event is forbidden. If so, the reason becomes the current problem.
-    pub(in crate::app) fn refuses(&mut self, event: &Event) -> bool {
+    pub(crate) fn refuses(&mut self, event: &Event) -> bool {
         let Some((ban, view)) = self.restrictions().violated_by(event).zip(self.view()) else { return false };
         let moves = describe_bans(&view.notation(), &[ban]);
         self.page.pause();

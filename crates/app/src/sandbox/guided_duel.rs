@@ -1,9 +1,9 @@
 //! A new sandbox, and the tour of a duel in it. Each hint follows from the run, so the tour cannot get stuck.
 
-use crate::app::{Context, Layout, Page, Route};
-use crate::protocol::synod::Config;
-use crate::protocol::{Act, MessageKind, NodeId, Numbering, Phase, Setup, Value};
-use crate::sim::Schedule;
+use crate::{Context, Layout, Page, Route};
+use protocol::synod::Config;
+use protocol::{Act, MessageKind, NodeId, Numbering, Phase, Setup, Value};
+use sim::Schedule;
 
 const FIRST: NodeId = NodeId(0);
 const RIVAL: NodeId = NodeId(1);
@@ -19,16 +19,16 @@ pub(crate) fn course_duel(learners: usize) -> Setup {
 }
 
 /// The cluster of a new sandbox.
-pub(crate) fn new_cluster() -> Setup {
+pub fn new_cluster() -> Setup {
     course_duel(1)
 }
 
-pub(crate) fn new_sandbox() -> Route {
+pub fn new_sandbox() -> Route {
     Route::Sandbox(new_cluster())
 }
 
 /// *Next* keeps up the guided duel for as long as there can be one.
-pub(in crate::app) fn follow_guided_duel(page: &mut Page) {
+pub(crate) fn follow_guided_duel(page: &mut Page) {
     let Page::Sandbox(sandbox) = page else { return };
     let session = &mut sandbox.session;
     if session.player == Schedule::Duel && !session.is_playing {
@@ -61,7 +61,7 @@ impl DuelHint {
     }
 
     /// Returns `None` once the user has gone their own way.
-    pub(in crate::app) fn at(layout: Layout, context: Context<'_>) -> Option<DuelHint> {
+    pub(crate) fn at(layout: Layout, context: Context<'_>) -> Option<DuelHint> {
         let Page::Sandbox(sandbox) = context.page else { return None };
         let world = sandbox.session.history.world();
         let is_in_view = !context.presentation.is_seen() && !context.is_in_what_if && !layout.is_setup_open;

@@ -3,10 +3,10 @@
 //! The question is about the selected message, falling back to the next step and then to any message in flight.
 //! `scene/controls/prediction.rs` generates it from the protocol's rules.
 
-use crate::app::{AppState, Problem, Session};
-use crate::scene::{Prediction, Target, consequence, prediction};
-use crate::share::{Run, write_link};
-use crate::sim::{Event, MomentId};
+use crate::{AppState, Problem, Session};
+use lesson::share::{Run, write_link};
+use scene::{Prediction, Target, consequence, prediction};
+use sim::{Event, MomentId};
 use std::rc::Rc;
 
 /// A prediction question about an upcoming step.
@@ -28,7 +28,7 @@ pub struct Guess {
 
 impl Guess {
     /// Returns the wrong answer whose consequence is explained: the user's answer, or else the one with the most hands.
-    pub(crate) fn mistake(&self) -> Option<usize> {
+    pub fn mistake(&self) -> Option<usize> {
         let is_wrong = |choice: &usize| *choice != self.prediction.right;
         let raised = (0..self.hands.len()).rev().filter(|choice| is_wrong(choice) && self.hands[*choice] > 0);
         self.given.filter(is_wrong).or_else(|| raised.max_by_key(|&choice| self.hands[choice]))
@@ -80,11 +80,7 @@ impl AppState {
             (guess.given, guess.is_told) = (Some(choice), true);
             let event = guess.prediction.event.clone();
             // A prediction of the next step takes that step, at its own time.
-            match self
-                .session()
-                .and_then(crate::app::Session::next_event)
-                .filter(|next| *next.bare() == event)
-            {
+            match self.session().and_then(crate::Session::next_event).filter(|next| *next.bare() == event) {
                 Some(next) => self.apply_event(&next),
                 None => self.act(&event),
             }
@@ -139,7 +135,7 @@ impl AppState {
         self.link_prediction_consequence();
     }
 
-    pub(in crate::app) fn set_prediction_hands(&mut self, hands: Vec<u16>) {
+    pub(crate) fn set_prediction_hands(&mut self, hands: Vec<u16>) {
         if let Some(guess) = self.guess.as_mut().filter(|guess| guess.hands != hands) {
             guess.hands = hands;
             self.link_prediction_consequence();

@@ -1,19 +1,19 @@
 //! Replays the open run when its cluster's settings change.
 
-use crate::app::storage::restore::merge_branches;
-use crate::app::what_if::linked;
-use crate::app::{Sandbox, Session};
-use crate::protocol::{Setup, saturating_u32};
-use crate::scene::what_if::skipped_steps;
-use crate::share::EVENTS_MAX;
-use crate::sim::History;
-use crate::sim::replay::Replay;
-use crate::text::{milliseconds, say};
+use crate::storage::restore::merge_branches;
+use crate::what_if::linked;
+use crate::{Sandbox, Session};
+use lesson::share::EVENTS_MAX;
+use protocol::{Setup, saturating_u32};
+use scene::what_if::skipped_steps;
+use sim::History;
+use sim::replay::Replay;
 use std::rc::Rc;
+use text::{milliseconds, say};
 
 /// The last change of settings.
 #[derive(Debug)]
-pub(in crate::app) struct Reconfiguration {
+pub(crate) struct Reconfiguration {
     original: History,
     replay: Replay,
 }
@@ -66,7 +66,7 @@ impl Reconfiguration {
     }
 
     /// Returns `None` once the user has moved on from the result.
-    pub(in crate::app) fn report(&self, session: &Session) -> Option<(String, Vec<String>)> {
+    pub(crate) fn report(&self, session: &Session) -> Option<(String, Vec<String>)> {
         let Reconfiguration { original, replay } = self.led_to(session).then_some(self)?;
         let count = saturating_u32(replay.steps.len());
         let kept = count - saturating_u32(replay.skipped().count());

@@ -1,11 +1,11 @@
 //! The moves that the open task or challenge forbids. The reducer refuses them, and the page disables their buttons.
 
-use crate::sim::{Ban, Restrictions};
-use crate::text::Label as _;
-use crate::text::{Notation, say};
+use sim::{Ban, Restrictions};
+use text::Label as _;
+use text::{Notation, say};
 
 /// Lists the forbidden moves in a sentence. Empty if there are none.
-pub(crate) fn describe_restrictions(notation: &Notation<'_>, restrictions: &Restrictions) -> String {
+pub fn describe_restrictions(notation: &Notation<'_>, restrictions: &Restrictions) -> String {
     match &restrictions.0[..] {
         [] => String::new(),
         bans => say("move-forbidden", &[("moves", describe_bans(notation, bans).into())]),

@@ -3,15 +3,15 @@
 use super::drafts::Drafts;
 use super::runs;
 use super::work::Work;
-use crate::app::class::Votes;
-use crate::app::construction::Places;
-use crate::app::lecture::SavedLectures;
-use crate::app::{LabRecord, Progress, Scores};
-use crate::protocol::saturating_u32;
-use crate::text::say;
+use crate::class::Votes;
+use crate::construction::Places;
+use crate::lecture::SavedLectures;
+use crate::{LabRecord, Progress, Scores};
+use protocol::saturating_u32;
 use serde::Deserialize;
 use serde::de::IgnoredAny;
 use serde_json::{Value, json};
+use text::say;
 
 const VERSION: u32 = 1;
 const VERSION_KEY: &str = "paxoscope-backup";
@@ -81,7 +81,7 @@ impl Backup {
     }
 
     /// Whether a file is meant to be a backup.
-    pub(crate) fn is_meant(text: &str) -> bool {
+    pub fn is_meant(text: &str) -> bool {
         #[derive(Deserialize)]
         struct Probe {
             #[serde(rename = "paxoscope-backup")]

@@ -4,9 +4,9 @@
 //! mention, and such a file can be far larger than the memory. It is therefore read in pieces.
 
 use super::backup::Backup;
-use crate::lesson::is_lecture;
-use crate::lesson::pictures::{BUNDLE_MAX, Pictures, names, unbundle};
-use crate::share::{Decoder, EncodingError};
+use lesson::is_lecture;
+use lesson::pictures::{BUNDLE_MAX, Pictures, names, unbundle};
+use lesson::share::{Decoder, EncodingError};
 use std::collections::BTreeSet;
 
 /// The most text besides the pictures. A browser stores about a tenth of this.

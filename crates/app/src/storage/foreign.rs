@@ -1,6 +1,6 @@
 //! Recognizes files that people drop on the page although it cannot open them.
 
-use crate::text::say;
+use text::say;
 
 /// A format in which slides are kept.
 #[derive(Clone, Copy, strum::IntoStaticStr)]

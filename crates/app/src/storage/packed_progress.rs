@@ -1,7 +1,7 @@
 //! The packed format of `paxoscope.progress.1`, which the page reads but no longer writes.
 
 use super::progress::{Progress, Reached, Theme};
-use crate::share::{Alphabet, decode, encode};
+use lesson::share::{Alphabet, decode, encode};
 
 /// Settings are stored after the challenges, under keys that no challenge uses, so that older versions ignore them.
 const TOURED: &str = "~tour";

@@ -1,6 +1,6 @@
 //! Persistent reading progress and preferences, such as the theme.
 
-use crate::protocol::Map;
+use protocol::Map;
 use serde::{Deserialize, Serialize};
 
 /// The progress and preferences that persist between visits.

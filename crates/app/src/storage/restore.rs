@@ -4,12 +4,12 @@
 //! run, are restored as branches of one history.
 
 use super::runs::{Saved, SavedRun};
-use crate::app::lesson::cache::Library;
-use crate::app::{AppState, Page, Problem, Sandbox, Session};
-use crate::app::{ExportFormat, Route};
-use crate::protocol::saturating_u32;
-use crate::share::{MOMENT_NAME_MAX, Run, Unpacker};
-use crate::sim::{Event, History, MomentId, Schedule};
+use crate::lesson::cache::Library;
+use crate::{AppState, Page, Problem, Sandbox, Session};
+use crate::{ExportFormat, Route};
+use lesson::share::{MOMENT_NAME_MAX, Run, Unpacker};
+use protocol::saturating_u32;
+use sim::{Event, History, MomentId, Schedule};
 use std::rc::Rc;
 
 impl Session {
@@ -65,7 +65,7 @@ impl Page {
 /// The separator between two names of a moment.
 const NAME_SEPARATOR: &str = " / ";
 
-pub(in crate::app) fn merge_branches(history: &mut History, other: &History) -> Option<()> {
+pub(crate) fn merge_branches(history: &mut History, other: &History) -> Option<()> {
     if history.world().setup() != other.world().setup() {
         return None;
     }
@@ -152,7 +152,7 @@ impl AppState {
     }
 
     /// Whether runs are saved besides the open one.
-    pub(crate) fn has_earlier_runs(&self) -> bool {
+    pub fn has_earlier_runs(&self) -> bool {
         !self.saved.runs.is_empty()
     }
 

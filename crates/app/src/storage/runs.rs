@@ -1,6 +1,6 @@
 //! The list of saved runs and its storage format.
 
-use crate::app::{Route, is_same_place};
+use crate::{Route, is_same_place};
 use std::collections::BTreeSet;
 use std::rc::Rc;
 

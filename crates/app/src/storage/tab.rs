@@ -2,12 +2,12 @@
 //! and the open custom lesson.
 
 use super::restore::merge_branches;
-use crate::app::lecture::{LectureRoute, Lectures};
-use crate::app::{AppState, CHALLENGES, ExportFormat, LessonPage, Page, Route, Sandbox, Section, Session};
-use crate::scene::Target;
-use crate::share::{OWN, OwnPlace};
-use crate::sim::{MomentId, MsgId};
+use crate::lecture::{LectureRoute, Lectures};
+use crate::{AppState, CHALLENGES, ExportFormat, LessonPage, Page, Route, Sandbox, Section, Session};
+use lesson::share::{OWN, OwnPlace};
+use scene::Target;
 use serde::{Deserialize, Serialize};
+use sim::{MomentId, MsgId};
 use std::rc::Rc;
 
 /// The most moments of a run that a tab keeps only to return to its own branch.

@@ -4,12 +4,12 @@
 use super::drafts::{Drafts, merge_drafts};
 use super::runs::merge_changed;
 use super::site::merge_fields;
-use crate::app::construction::Places;
-use crate::app::{AppState, Backup, CourseAction, Effect, LabAction, LabRecord, Problem, Progress, Scores};
-use crate::protocol::Map;
-use crate::text::say;
+use crate::construction::Places;
+use crate::{AppState, Backup, CourseAction, Effect, LabAction, LabRecord, Problem, Progress, Scores};
+use protocol::Map;
 use std::rc::Rc;
 use strum::IntoEnumIterator;
+use text::say;
 
 /// A kind of stored work. Its name is its field in a backup.
 #[derive(Clone, Copy, Debug, PartialEq, Eq, PartialOrd, Ord, strum::EnumIter, strum::IntoStaticStr)]
@@ -157,7 +157,7 @@ impl AppState {
     }
 
     /// The last text that was reported for a kind. The page reports every kind when it starts.
-    pub(crate) fn seen_in_storage(&self, kind: Work) -> &Rc<str> {
+    pub fn seen_in_storage(&self, kind: Work) -> &Rc<str> {
         self.storage.seen.get(&kind).expect("every kind is read at the start")
     }
 
@@ -166,7 +166,7 @@ impl AppState {
     }
 
     /// Takes over the stored work of a kind, and keeps what this tab has not stored yet.
-    pub(in crate::app) fn follow_storage(&mut self, kind: Work, stored: Stored) -> Vec<Effect> {
+    pub(crate) fn follow_storage(&mut self, kind: Work, stored: Stored) -> Vec<Effect> {
         let text = self.merged_with(kind, &stored);
         self.storage.seen.insert(kind, stored.text);
         match kind {
@@ -238,7 +238,7 @@ impl AppState {
         }
     }
 
-    pub(crate) fn has_just_imported(&self) -> bool {
+    pub fn has_just_imported(&self) -> bool {
         self.notice.is_some() && self.notice.as_deref() == self.import_notice.as_deref()
     }
 

@@ -4,20 +4,20 @@
 //! announces the parts that changed. Anything that a step or key press reveals belongs here rather than in a view's own
 //! live region.
 
-use crate::app::course::Studied;
-use crate::app::presentation::narration::Pacing;
-use crate::app::sandbox::restrictions::describe_restrictions;
-use crate::app::{Context, Guess, LessonPage, OptionOrder, Page, TaskStatus, VerdictsView};
-use crate::lesson::{Block, Consequence, Inline, Item, Question, Task};
-use crate::sim::MomentId;
-use crate::text::{Arg, say};
+use crate::course::Studied;
+use crate::presentation::narration::Pacing;
+use crate::sandbox::restrictions::describe_restrictions;
+use crate::{Context, Guess, LessonPage, OptionOrder, Page, TaskStatus, VerdictsView};
+use lesson::{Block, Consequence, Inline, Item, Question, Task};
+use sim::MomentId;
+use text::{Arg, say};
 
 /// A text and the moment it describes, or `None` if it spans several. Unchanged announcements are not repeated.
 pub type Announcement = (Option<MomentId>, String);
 
 impl Context<'_> {
     /// Returns the announcements for the current moment: the step and narration, then the question.
-    pub(in crate::app) fn announcements(
+    pub(crate) fn announcements(
         self,
         step: String,
         studied: Option<Studied<'_>>,
@@ -99,7 +99,7 @@ impl LessonPage {
         Some(feedback.description(consequence, Some(Inline::plain(&question.explanation))))
     }
 
-    pub(crate) fn feedback(&self, item: usize, question: &Question) -> Feedback {
+    pub fn feedback(&self, item: usize, question: &Question) -> Feedback {
         let text = |choice: usize| Inline::plain(&question.choices[choice].text);
         let supposed = self.consequence(item).and_then(|(supposed, _)| supposed);
         let feedback = Feedback::new(self.answer(item), self.right_answer(item), text);
@@ -138,7 +138,7 @@ impl Guess {
         self.feedback().description(missed, why)
     }
 
-    pub(crate) fn feedback(&self) -> Feedback {
+    pub fn feedback(&self) -> Feedback {
         let text = |choice: usize| self.prediction.answers[choice].words.clone();
         let feedback = Feedback::new(self.given, Some(self.prediction.right), text);
         let supposed = self.mistake().filter(|&choice| !self.prediction.answers[choice].missed.is_empty());
@@ -164,7 +164,7 @@ fn format_question(question: &str, answers: impl Iterator<Item = String>) -> Str
 
 /// The sentences that introduce the two parts of the feedback on an answer. The mistake comes first, so that its
 /// explanation cannot be read as a remark on the correct answer.
-pub(crate) struct Feedback {
+pub struct Feedback {
     /// Introduces the consequence of a wrong answer, if one was given.
     pub mistake: Option<String>,
     /// Introduces the explanation of the correct answer.
@@ -190,7 +190,7 @@ impl Feedback {
 }
 
 /// Returns the verdict on an attempt that has ended, and the lesson's comment on it.
-pub(crate) fn task_feedback(task: &Task, status: TaskStatus) -> Option<(String, &[Inline])> {
+pub fn task_feedback(task: &Task, status: TaskStatus) -> Option<(String, &[Inline])> {
     let (key, text) = match status {
         TaskStatus::New | TaskStatus::Begun | TaskStatus::Showing => return None,
         TaskStatus::Solved => ("task-solved", &task.explanation[..]),

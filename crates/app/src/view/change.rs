@@ -1,15 +1,15 @@
 //! Handles selection, dialogs and the other changes to what is shown.
 
-use crate::app::{
+use crate::{
     AppState, DialogKind, FIRST_LESSON, KeyHint, ListEntry, Locale, LocaleSource, PreferenceChange, Problem,
     Route, ViewChange,
 };
-use crate::protocol::NodeId;
-use crate::scene::Target;
-use crate::text::{current_language, languages, set_language};
+use protocol::NodeId;
+use scene::Target;
+use text::{current_language, languages, set_language};
 
 impl AppState {
-    pub(in crate::app) fn change_view(&mut self, change: ViewChange) {
+    pub(crate) fn change_view(&mut self, change: ViewChange) {
         match change {
             ViewChange::Highlight(target) => self.highlight = target,
             ViewChange::Select(target) => self.select(target, false),
@@ -50,7 +50,7 @@ impl AppState {
 
     /// The results for the text in the question box, or `None` if that is empty.
     pub fn search_results(&self) -> Option<Vec<ListEntry>> {
-        (!self.search_query.trim().is_empty()).then(|| self.catalogue.search(&self.search_query))
+        (!self.search_query.trim().is_empty()).then(|| crate::search(self.catalogue, &self.search_query))
     }
 
     /// The node whose full state the user has asked for.
@@ -61,7 +61,7 @@ impl AppState {
         }
     }
 
-    pub(in crate::app) fn show_key_hint(&mut self, hint: KeyHint) {
+    pub(crate) fn show_key_hint(&mut self, hint: KeyHint) {
         self.key_hint = Some(hint);
         self.key_hint_count += 1;
     }
@@ -71,7 +71,7 @@ impl AppState {
         Some((self.key_hint?, self.key_hint_count))
     }
 
-    pub(in crate::app) fn change_preference(&mut self, change: PreferenceChange) {
+    pub(crate) fn change_preference(&mut self, change: PreferenceChange) {
         match change {
             PreferenceChange::NextTheme => self.progress.theme = self.progress.theme.next(),
             PreferenceChange::ToggleShortcuts => self.progress.lacks_letters ^= true,

@@ -1,14 +1,14 @@
 //! The lessons of some decks lead with the wide diagram, as their slides do. The stage is one key away.
 
-use crate::app::{AppState, PresentationView, TimeTab};
-use crate::lesson::Beside;
-use crate::sim::MsgId;
+use crate::{AppState, PresentationView, TimeTab};
+use lesson::Beside;
+use sim::MsgId;
 
 /// The decks whose slides are space–time diagrams.
 const DECKS: [&str; 2] = ["meling", "helwer"];
 
 impl AppState {
-    pub(crate) fn leads_with_diagram(&self) -> bool {
+    pub fn leads_with_diagram(&self) -> bool {
         let Some(lesson) = self.page.shown_lesson().map(|page| &page.played.lesson) else { return false };
         let needs_other_tab = matches!(lesson.beside(), Some(Beside::Log | Beside::Rules | Beside::Spec));
         lesson.deck.is_some_and(|deck| DECKS.contains(&deck.key))
@@ -49,7 +49,7 @@ impl AppState {
     }
 
     /// Goes from the diagram to the stage and back, and remembers that. A slide can also show both.
-    pub(in crate::app) fn switch_first_view(&mut self) {
+    pub(crate) fn switch_first_view(&mut self) {
         let is_presented = self.presentation.is_seen();
         let next = match self.presentation.view {
             PresentationView::Diagram if is_presented => PresentationView::Stage,

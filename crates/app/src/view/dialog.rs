@@ -1,11 +1,11 @@
 //! Modal dialogs, and the export formats of the Share dialog.
 
-use crate::app::Session;
-use crate::check::spec::TlcFile;
-use crate::picture::{Form, Wanted};
-use crate::protocol::is_letter_or_digit;
-use crate::share::{LinkTooLong, Run, write_link, write_packed};
-use crate::tools::{Picture, WorkerRequest, Writing};
+use crate::Session;
+use check::spec::TlcFile;
+use lesson::share::{LinkTooLong, Run, write_link, write_packed};
+use protocol::is_letter_or_digit;
+use scene::picture::{Form, Wanted};
+use tools::{Picture, WorkerRequest, Writing};
 
 /// A modal dialog.
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]

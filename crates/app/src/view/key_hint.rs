@@ -1,8 +1,8 @@
 //! The short message that says why a key has done nothing.
 
-use crate::app::commands;
-use crate::scene::{Target, Verb};
-use crate::text::say;
+use crate::commands;
+use scene::{Target, Verb};
+use text::say;
 
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
 pub enum KeyHint {
@@ -22,7 +22,7 @@ pub enum KeyHint {
 
 impl KeyHint {
     /// The hint for a verb that its target does not offer.
-    pub(in crate::app) fn for_verb(verb: Verb, target: Option<Target>) -> Self {
+    pub(crate) fn for_verb(verb: Verb, target: Option<Target>) -> Self {
         match (verb, target) {
             (Verb::Deliver | Verb::Drop | Verb::Duplicate | Verb::Hold, _) => KeyHint::NeedsMessage,
             (Verb::Fire, Some(Target::Node(_))) => KeyHint::NoTimer,

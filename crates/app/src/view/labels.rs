@@ -1,10 +1,10 @@
 //! The names of the interface's enums in the catalogue.
 
-use crate::app::{Theme, TimeTab, TourStop};
+use crate::{Theme, TimeTab, TourStop};
 
-crate::text::labels! {
+text::labels! {
     Theme => "theme-{}",
     TimeTab => "time-{}",
     TourStop => "tour-{}",
-    crate::app::DuelHint => "tour-duel-{}",
+    crate::DuelHint => "tour-duel-{}",
 }

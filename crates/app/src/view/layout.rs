@@ -1,14 +1,14 @@
 //! Panel visibility and step granularity.
 
-use crate::app::lecture::ItemView;
-use crate::app::{AppState, Page, PresentationView, TimeTab};
-use crate::lesson::Beside;
-use crate::protocol::Role;
-use crate::scene::causes::Why;
-use crate::scene::{GridKind, Target, has_exhibits, has_instances};
-use crate::sim::MomentId;
-use crate::text::Terms;
+use crate::lecture::ItemView;
+use crate::{AppState, Page, PresentationView, TimeTab};
+use lesson::Beside;
+use protocol::Role;
+use scene::causes::Why;
+use scene::{GridKind, Target, has_exhibits, has_instances};
 use serde::{Deserialize, Serialize};
+use sim::MomentId;
+use text::Terms;
 
 /// The layout settings that persist between visits.
 #[derive(Clone, Copy, Debug, Default, PartialEq, Eq, Serialize, Deserialize)]
@@ -56,7 +56,7 @@ pub struct Layout {
     pub(crate) exhibit: Option<Exhibit>,
     /// The slot that is open as an instance of Paxos, in the grid or in the proof.
     pub(crate) open_slot: Option<u32>,
-    pub(crate) asked: Option<super::why::Asked>,
+    pub asked: Option<super::why::Asked>,
     /// The view that a lecture's item has asked for. It ends with that item.
     pub(crate) item_view: Option<ItemView>,
     /// Whether the open lesson has chosen the view. That ends with the lesson.
@@ -118,7 +118,7 @@ pub enum Exhibit {
 }
 
 impl AppState {
-    pub(crate) fn can_show_exhibits(&self) -> bool {
+    pub fn can_show_exhibits(&self) -> bool {
         self.presentation.is_on
             && self.observer().is_none()
             && self.shows_cluster()

@@ -3,11 +3,11 @@
 //! A language chosen by the user or requested by a link appears in the URL (`?lang=de`); the browser's preference does
 //! not. Switching language regenerates any text stored in the state and replaces the lesson's text, but keeps the run.
 
-use crate::app::lesson::cache::Library;
-use crate::app::{Page, PlayedLesson, Sandbox};
-use crate::share::with_language;
-use crate::text::{ENGLISH, current_language};
+use crate::lesson::cache::Library;
+use crate::{Page, PlayedLesson, Sandbox};
+use lesson::share::with_language;
 use std::rc::Rc;
+use text::{ENGLISH, current_language};
 
 /// The preferred language and the source of that preference.
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
@@ -36,7 +36,7 @@ impl Default for Locale {
 }
 
 impl Locale {
-    pub(in crate::app) fn added_to(self, address: String) -> String {
+    pub(crate) fn added_to(self, address: String) -> String {
         match self.by {
             LocaleSource::Browser => address,
             LocaleSource::Link | LocaleSource::Person => with_language(&address, self.wanted),
@@ -46,7 +46,7 @@ impl Locale {
 
 impl Page {
     /// Swaps the open lesson for its translation into the current language. The run is the same in every language.
-    pub(in crate::app) fn translate(&mut self, library: &mut Library<'_>) {
+    pub(crate) fn translate(&mut self, library: &mut Library<'_>) {
         if let Some(played) =
             lesson_of(self).filter(|played| !["", current_language()].contains(&played.language))
             && let Some(translation) = library.load(&played.lesson.slug)

@@ -1,9 +1,9 @@
 //! The settings of the space–time panel: its tab, zoom level and visible range of steps.
 
-use crate::app::{Page, Session};
-use crate::protocol::{NodeId, Role};
-use crate::scene::typesetting::count;
-use crate::scene::{Size, Stretch};
+use crate::{Page, Session};
+use protocol::{NodeId, Role};
+use scene::typesetting::count;
+use scene::{Size, Stretch};
 use std::rc::Rc;
 
 /// The settings of the space–time panel.
@@ -106,7 +106,7 @@ impl TimeView {
     }
 
     /// The zoom, as a multiple of the initial one.
-    pub(crate) fn zoom_factor(&self) -> f32 {
+    pub fn zoom_factor(&self) -> f32 {
         Self::COLUMNS[self.zoom] / Self::COLUMNS[TimeView::default().zoom]
     }
 

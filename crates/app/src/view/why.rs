@@ -1,14 +1,14 @@
 //! *Why?*: the question whose thread the diagram traces. It lasts until the run moves on.
 
-use crate::app::lecture::ItemView;
-use crate::app::{AppState, DiagramPlace, PresentationView, TimeTab};
-use crate::scene::Target;
-use crate::scene::causes::Why;
-use crate::sim::MomentId;
+use crate::lecture::ItemView;
+use crate::{AppState, DiagramPlace, PresentationView, TimeTab};
+use scene::Target;
+use scene::causes::Why;
+use sim::MomentId;
 
 /// A question, and the moment at which it was asked.
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
-pub(crate) struct Asked {
+pub struct Asked {
     why: Why,
     moment: MomentId,
     /// What was shown before, if the diagram had to be opened for the answer.
@@ -34,7 +34,7 @@ impl AppState {
     }
 
     /// An explanation could answer an open question.
-    pub(crate) fn can_ask_why(&self) -> bool {
+    pub fn can_ask_why(&self) -> bool {
         self.shows_cluster()
             && !self.keeps_secret()
             && self.observer().is_none()

@@ -16,15 +16,15 @@ use super::{
     CheckAction, Context, Effect, Jump, LayoutChange, Navigation, Page, Playback, PresentationAction,
     Problem, Request, Section, Session, Simulation, Transfer, ViewChange,
 };
-use crate::app::Route;
-use crate::scene::causes::Why;
-use crate::scene::what_if::{Change, Changes, Topic, not_applicable};
-use crate::sim::History;
-use crate::text::Terms;
+use crate::Route;
 pub(super) use question::linked;
 use question::{Question, Subject};
+use scene::causes::Why;
+use scene::what_if::{Change, Changes, Topic, not_applicable};
 use search::Search;
+use sim::History;
 use std::rc::Rc;
+use text::Terms;
 
 /// A request about the detour.
 #[derive(Clone, Debug, PartialEq)]
@@ -85,7 +85,7 @@ enum Staged {
 }
 
 #[derive(Clone, Debug, Default)]
-pub(crate) struct WhatIf {
+pub struct WhatIf {
     detour: Option<Detour>,
     pub search: Search,
 }

@@ -1,12 +1,12 @@
 //! A run, the changes that the user has made to it, and the answer.
 
-use crate::app::{Page, Route};
-use crate::scene::what_if::{Change, Changes, Past};
-use crate::share::{Run, write_link};
-use crate::sim::replay::Replay;
-use crate::sim::{Event, History};
-use crate::text::Terms;
+use crate::{Page, Route};
+use lesson::share::{Run, write_link};
+use scene::what_if::{Change, Changes, Past};
+use sim::replay::Replay;
+use sim::{Event, History};
 use std::rc::Rc;
+use text::Terms;
 
 /// The run that a question is about.
 #[derive(Debug)]
@@ -166,6 +166,6 @@ impl Question {
 }
 
 /// Returns a history's line, if it fits into a link.
-pub(in crate::app) fn linked(history: &History, terms: Terms) -> Option<Box<Run>> {
+pub(crate) fn linked(history: &History, terms: Terms) -> Option<Box<Run>> {
     Some(Box::new(Run::of_line(history, terms, None))).filter(|run| write_link(run).is_ok())
 }

@@ -1,15 +1,15 @@
 //! The search for a run that the changes break. It runs in a worker while the answer is on the screen.
 
 use super::question::Question;
-use crate::app::checker::cluster::describe_cluster;
-use crate::check::breaking::{Breakage, Conclusion, Harm};
-use crate::protocol::saturating_u32;
-use crate::scene::what_if::{Past, Side};
-use crate::share::{Run, write_packed};
-use crate::text::{Label as _, grouped, say};
-use crate::tools::WorkerRequest;
-use crate::tools::breaking::{BreakingPlan, parse_conclusion};
+use crate::checker::cluster::describe_cluster;
+use check::breaking::{Breakage, Conclusion, Harm};
+use lesson::share::{Run, write_packed};
+use protocol::saturating_u32;
+use scene::what_if::{Past, Side};
 use std::rc::Rc;
+use text::{Label as _, grouped, say};
+use tools::WorkerRequest;
+use tools::breaking::{BreakingPlan, parse_conclusion};
 
 /// The search as the answer shows it.
 #[derive(Clone, Debug, PartialEq)]
@@ -30,7 +30,7 @@ pub struct FoundView {
 }
 
 #[derive(Clone, Debug, Default)]
-pub(crate) struct Search {
+pub struct Search {
     /// The changed run that the state is about.
     subject: Option<Past>,
     state: State,
@@ -57,7 +57,7 @@ enum State {
 
 impl Search {
     /// The pending request for the worker, and its id.
-    pub(crate) fn request(&self) -> Option<(u32, Rc<str>)> {
+    pub fn request(&self) -> Option<(u32, Rc<str>)> {
         let State::Running { request, .. } = &self.state else { return None };
         Some((self.id, Rc::clone(request)))
     }

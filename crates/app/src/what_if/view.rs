@@ -1,11 +1,11 @@
 //! What the detour's screens show.
 
 use super::{FoundView, Phase, SearchView, Staged, WhatIf};
-use crate::app::Locale;
-use crate::scene::causes::Why;
-use crate::scene::what_if::{Answer, OptionRow, Past, Topic, question};
-use crate::sim::History;
-use crate::text::say;
+use crate::Locale;
+use scene::causes::Why;
+use scene::what_if::{Answer, OptionRow, Past, Topic, question};
+use sim::History;
+use text::say;
 
 /// The screen with the question. It has either options or an answer.
 #[derive(Clone, Debug, PartialEq)]
@@ -38,7 +38,7 @@ impl WhatIfView {
 }
 
 impl WhatIf {
-    pub(in crate::app) fn view(&self, locale: Locale) -> Option<WhatIfView> {
+    pub(crate) fn view(&self, locale: Locale) -> Option<WhatIfView> {
         let detour = self.detour.as_ref()?;
         let question = &detour.question;
         let topic = match detour.phase {
@@ -66,7 +66,7 @@ impl WhatIf {
         })
     }
 
-    pub(crate) fn title(&self) -> Option<String> {
+    pub fn title(&self) -> Option<String> {
         let detour = self.detour.as_ref()?;
         if detour.phase == Phase::Stage(Staged::BreakingRun) {
             return Some(say("what-if-breaking", &[]));
@@ -76,7 +76,7 @@ impl WhatIf {
     }
 
     /// Names the steps of the original run that the replay skips at the moment on the stage.
-    pub(in crate::app) fn skipped_at(&self, history: &History) -> Option<String> {
+    pub(crate) fn skipped_at(&self, history: &History) -> Option<String> {
         let question = &self.detour.as_ref()?.question;
         let replay = question.replay().filter(|_| question.is_shown_by(history))?;
         let mut skipped = replay.skipped().filter(|step| step.position == history.position());

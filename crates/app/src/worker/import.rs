@@ -1,10 +1,10 @@
 //! Replays an imported run in slices, so that a long one shows progress instead of freezing the page.
 
-use crate::app::{Effect, Problem, RequestQueue, Sandbox, Session};
-use crate::scene::erratum_notice;
-use crate::share::{Unpacker, ignored_settings};
-use crate::text::say;
+use crate::{Effect, Problem, RequestQueue, Sandbox, Session};
+use lesson::share::{Unpacker, ignored_settings};
+use scene::erratum_notice;
 use std::rc::Rc;
+use text::say;
 
 const EVENTS_PER_SLICE: usize = 5_000;
 
@@ -24,7 +24,7 @@ impl Import {
 }
 
 impl RequestQueue {
-    /// The number of events replayed so far, while an import waits for [`crate::app::Transfer::ContinueImport`].
+    /// The number of events replayed so far, while an import waits for [`crate::Transfer::ContinueImport`].
     pub fn import_progress(&self) -> Option<usize> {
         self.import.as_ref().map(|import| import.unpacker.progress().0)
     }
@@ -37,7 +37,7 @@ impl RequestQueue {
         self.continue_import()
     }
 
-    pub(in crate::app) fn continue_import(&mut self) -> Vec<Effect> {
+    pub(crate) fn continue_import(&mut self) -> Vec<Effect> {
         let Some(mut import) = self.import.take() else { return Vec::new() };
         let has_more = Rc::make_mut(&mut import.unpacker).advance(EVENTS_PER_SLICE);
         if has_more == Ok(true) {

@@ -4,14 +4,14 @@
 //! reply, or reports that the worker failed. A failure does not affect the open run.
 
 use super::import::Import;
-use crate::app::storage::runs::SavedRun;
-use crate::app::{Effect, ExportFormat, Problem, Session};
-use crate::picture::{Form, Wanted, mermaid_warning};
-use crate::scene::causes::Why;
-use crate::share::{FILE_MAX, Qr, STATES_MAX};
-use crate::text::say;
-use crate::tools::WorkerRequest;
+use crate::storage::runs::SavedRun;
+use crate::{Effect, ExportFormat, Problem, Session};
+use lesson::share::{FILE_MAX, Qr, STATES_MAX};
+use scene::causes::Why;
+use scene::picture::{Form, Wanted, mermaid_warning};
 use std::rc::Rc;
+use text::say;
+use tools::WorkerRequest;
 
 /// A request for the worker, or an event from it.
 #[derive(Clone, Debug, PartialEq)]

@@ -2,9 +2,9 @@
 
 use super::run::SearchRun;
 use super::summary::Summary;
-use crate::check::interface::driver::{BallotRun, Start, vote};
-use crate::protocol::{MessageKind, NodeId};
-use crate::sim::{MsgId, fingerprint_of};
+use crate::interface::driver::{BallotRun, Start, vote};
+use protocol::{MessageKind, NodeId};
+use sim::{MsgId, fingerprint_of};
 use std::collections::BTreeSet;
 
 /// The outcomes of one ballot from one state.

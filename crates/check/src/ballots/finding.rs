@@ -2,11 +2,11 @@
 
 use super::progress::FreshBallot;
 use super::run::SearchRun;
-use crate::check::interface::driver::BallotRun;
-use crate::check::shrink::{shrink, shrink_while};
-use crate::check::{Counterexample, Goal, Violation};
-use crate::protocol::Act;
-use crate::sim::{Event, SeededRng, World};
+use crate::interface::driver::BallotRun;
+use crate::shrink::{shrink, shrink_while};
+use crate::{Counterexample, Goal, Violation};
+use protocol::Act;
+use sim::{Event, SeededRng, World};
 
 /// Returns a short run to the goal, if this run reaches it when it is replayed.
 pub(super) fn violation(root: &World, run: &SearchRun, goal: &Goal) -> Option<Counterexample> {

@@ -6,10 +6,10 @@
 
 use super::finding;
 use super::run::{SearchRun, driver};
-use crate::check::interface::driver::{BallotRun, Start, vote};
-use crate::check::{Counterexample, Goal};
-use crate::protocol::{MessageKind, NodeId, Value};
-use crate::sim::{Event, MsgId, SeededRng, World};
+use crate::interface::driver::{BallotRun, Start, vote};
+use crate::{Counterexample, Goal};
+use protocol::{MessageKind, NodeId, Value};
+use sim::{Event, MsgId, SeededRng, World};
 use std::rc::Rc;
 
 /// The most ballots that fail before one succeeds.
@@ -133,7 +133,7 @@ impl Ballot {
         Some(Ballot { run, start, begun_at })
     }
 
-    fn requests(&self, kind: MessageKind) -> impl Iterator<Item = &Rc<crate::sim::Packet>> {
+    fn requests(&self, kind: MessageKind) -> impl Iterator<Item = &Rc<sim::Packet>> {
         let in_flight = self.run.world.in_flight().iter();
         in_flight.filter(move |packet| packet.sent_at > self.begun_at && packet.message.kind() == kind)
     }

@@ -25,13 +25,13 @@ pub(crate) use late::with_late_replies;
 
 use super::interface::driver::{BallotDriver, BallotRun, Signature, Start};
 use super::{Counterexample, Goal, checks};
-use crate::protocol::{NodeId, Setup};
-use crate::sim::{SeededRng, World, fingerprint_of};
 use ballot::Ballot;
 use frontier::{Frontier, Level};
 use progress::FreshBallot;
+use protocol::{NodeId, Setup};
 use run::{SearchRun, driver};
 use serde::{Deserialize, Serialize};
+use sim::{SeededRng, World, fingerprint_of};
 use std::collections::{BTreeMap, BTreeSet, VecDeque};
 use std::rc::Rc;
 use summary::{Summary, Symmetry};
@@ -81,7 +81,7 @@ impl BallotSearch {
     }
 
     /// The number of ballots that are covered on a cluster.
-    pub(crate) fn depth(setup: &Setup) -> u32 {
+    pub fn depth(setup: &Setup) -> u32 {
         match setup.quorums().map_or(0, |quorums| quorums.voters.len()) {
             ..=3 => 5,
             4 | 5 => 4,

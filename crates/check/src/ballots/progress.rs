@@ -2,9 +2,9 @@
 
 use super::run::{SearchRun, driver};
 use super::summary::Summary;
-use crate::check::interface::driver::{BallotRun, Start};
-use crate::protocol::{MessageKind, NodeId, NodeSet};
-use crate::sim::{Event, SeededRng, World, fingerprint_of};
+use crate::interface::driver::{BallotRun, Start};
+use protocol::{MessageKind, NodeId, NodeSet};
+use sim::{Event, SeededRng, World, fingerprint_of};
 use std::collections::BTreeSet;
 
 /// A ballot that is still sending after this many deliveries has stalled.

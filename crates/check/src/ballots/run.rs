@@ -1,10 +1,10 @@
 //! A state of the simulator, with the events that led to it.
 
-use crate::check::checks;
-use crate::check::interface::driver::{BallotDriver, BallotRun, Start};
-use crate::protocol::{MessageKind, NodeId, NodeSet, Setup};
-use crate::sim::{Event, MsgId, Packet, Step, World};
+use crate::checks;
+use crate::interface::driver::{BallotDriver, BallotRun, Start};
+use protocol::{MessageKind, NodeId, NodeSet, Setup};
 use rpds::List;
+use sim::{Event, MsgId, Packet, Step, World};
 use std::rc::Rc;
 
 /// A run of the ballot search. Clones share their common past.

@@ -1,9 +1,9 @@
 //! The keys by which the ballot search merges states.
 
 use super::run::driver;
-use crate::check::interface::driver::Signature;
-use crate::protocol::{NodeId, NodeSet, Set};
-use crate::sim::{World, fingerprint_of};
+use crate::interface::driver::Signature;
+use protocol::{NodeId, NodeSet, Set};
+use sim::{World, fingerprint_of};
 
 /// Whether states that differ only in the order of the acceptors are merged.
 #[derive(Clone, Copy, PartialEq, Eq)]

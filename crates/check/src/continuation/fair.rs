@@ -3,9 +3,9 @@
 //! Consensus can promise progress only with partial synchrony, so the schedule is also timely. Every message arrives
 //! before the next timer fires, and a failure detector fires only after a whole round without a sign from its leader.
 
-use crate::check::checks;
-use crate::protocol::{Act, NodeId, NodeSet, Role, Timer, Value};
-use crate::sim::{Event, World};
+use crate::checks;
+use protocol::{Act, NodeId, NodeSet, Role, Timer, Value};
+use sim::{Event, World};
 
 /// The rounds without completed work after which a run has stalled. A correct protocol needs a few per election.
 pub(crate) const PATIENCE: u32 = 60;

@@ -1,10 +1,10 @@
 //! What a cluster has achieved, and what it still owes.
 
 use super::fair::{running, work_done};
-use crate::check::{Milestone, checks, lack, reached_voters};
-use crate::protocol::log_entry::Status;
-use crate::protocol::{NodeId, NodeSet, Premise, Role, Set, Timer, Value};
-use crate::sim::{World, awaits_answer, is_client_waiting};
+use crate::{Milestone, checks, lack, reached_voters};
+use protocol::log_entry::Status;
+use protocol::{NodeId, NodeSet, Premise, Role, Set, Timer, Value};
+use sim::{World, awaits_answer, is_client_waiting};
 
 /// A summary that changes whenever a run gets anywhere. Higher ballots alone do not change it.
 #[derive(Clone, PartialEq)]
@@ -83,7 +83,7 @@ pub(super) fn is_executed(world: &World, command: &Value) -> bool {
 }
 
 /// The clients without an answer, and the learners that do not know a chosen value.
-pub(crate) fn waiting_nodes(world: &World) -> NodeSet {
+pub fn waiting_nodes(world: &World) -> NodeSet {
     let clients: NodeSet = world.setup().nodes().filter(|&node| awaits_answer(world, node)).collect();
     if world.ledger().chosen.is_empty() { clients } else { clients.union(uninformed_learners(world)) }
 }
@@ -110,7 +110,7 @@ fn lacks_leader(world: &World) -> bool {
 }
 
 /// Returns each slot's chosen commands or, in a protocol without quorums, those that some node has executed.
-pub(crate) fn settled_commands(world: &World) -> Vec<(u32, Value)> {
+pub fn settled_commands(world: &World) -> Vec<(u32, Value)> {
     let setup = world.setup();
     let Some(first) = setup.first_slot() else { return Vec::new() };
     let last = setup.nodes().map(|node| world.node(node).last_slot()).max().unwrap_or(0);
@@ -131,7 +131,7 @@ pub(crate) fn settled_commands(world: &World) -> Vec<(u32, Value)> {
 }
 
 /// Returns the leaders, without those whose ballot can no longer get a quorum.
-pub(crate) fn able_leaders(world: &World) -> NodeSet {
+pub fn able_leaders(world: &World) -> NodeSet {
     let setup = world.setup();
     let cluster = setup.cluster();
     let Some(quorums) = world.current_quorums() else { return world.leaders() };

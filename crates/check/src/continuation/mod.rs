@@ -8,23 +8,23 @@ mod remedy;
 mod retrial;
 mod run;
 
-pub(crate) use goals::{able_leaders, settled_commands, waiting_nodes};
+pub use goals::{able_leaders, settled_commands, waiting_nodes};
 pub use orders::Orders;
 pub use outcome::RunOutcome;
-pub(crate) use remedy::Remedy;
+pub use remedy::Remedy;
 pub use retrial::{Retrial, RetrialVerdict, RuleChange, applies};
-pub(crate) use run::Horizon;
+pub use run::Horizon;
 
-use crate::check::{Property, checks, first_violation, judge, properties};
-use crate::protocol::{Role, Timer, Value};
-use crate::sim::replay::{Change, Changes, NewNodes, Replay, Replayer};
-use crate::sim::{Event, History, World, translate_event};
+use crate::{Property, checks, first_violation, judge, properties};
+use protocol::{Role, Timer, Value};
 use run::Continuation;
+use sim::replay::{Change, Changes, NewNodes, Replay, Replayer};
+use sim::{Event, History, World, translate_event};
 use std::rc::Rc;
 
 /// Where a run gets without further faults.
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
-pub(crate) enum Ending {
+pub enum Ending {
     Served,
     Blocked(Remedy),
     /// No step can get any further, and no remedy is known.
@@ -34,7 +34,7 @@ pub(crate) enum Ending {
 
 /// A run with its continuation, which lies beyond the cursor.
 #[derive(Clone, Debug)]
-pub(crate) struct Completed {
+pub struct Completed {
     pub replay: Replay,
     pub ending: Ending,
     pub orders: Orders,

@@ -1,7 +1,7 @@
 //! Searches the other orders in which the messages in flight can arrive.
 
-use crate::check::{Bounds, Finder, Goal, Outcome, judged_properties};
-use crate::sim::{ClockEvent, Event, World};
+use crate::{Bounds, Finder, Goal, Outcome, judged_properties};
+use sim::{ClockEvent, Event, World};
 
 /// The search runs on the page's thread, while the user waits for a verdict.
 const STATES_MAX: u32 = 20_000;

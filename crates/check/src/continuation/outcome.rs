@@ -2,9 +2,9 @@
 
 use super::goals::{is_served, waiting_nodes};
 use super::{Completed, Ending};
-use crate::check::{Property, first_violation};
-use crate::protocol::{NodeId, Role};
-use crate::sim::{History, World};
+use crate::{Property, first_violation};
+use protocol::{NodeId, Role};
+use sim::{History, World};
 
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
 pub enum RunOutcome {

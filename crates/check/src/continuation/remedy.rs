@@ -2,13 +2,13 @@
 
 use super::fair::running;
 use super::run::Continuation;
-use crate::check::lack;
-use crate::protocol::{Act, NodeSet, Role};
-use crate::sim::{Event, World};
+use crate::lack;
+use protocol::{Act, NodeSet, Role};
+use sim::{Event, World};
 
 /// Something that only the world outside the protocol can do.
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
-pub(crate) enum Remedy {
+pub enum Remedy {
     /// The held messages are released.
     Release,
     Heal,

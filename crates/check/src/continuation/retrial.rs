@@ -2,9 +2,9 @@
 
 use super::run::Continuation;
 use super::{Completed, Orders, RunOutcome};
-use crate::protocol::{Setup, Timer};
-use crate::sim::replay::{Fate, Replay, Replayer};
-use crate::sim::{Event, History, NotEnabled, Step};
+use protocol::{Setup, Timer};
+use sim::replay::{Fate, Replay, Replayer};
+use sim::{Event, History, NotEnabled, Step};
 
 /// The difference between two protocols, by the keys of the rules that their handlers report.
 #[derive(Clone, Copy)]

@@ -2,10 +2,10 @@
 
 use super::fair::{FairRun, PATIENCE, running, takeovers};
 use super::goals::{Progress, able_leaders, is_executed, is_idle, is_served, reaches_quorum};
-use crate::check::{checks, lack, reached_voters};
-use crate::protocol::{Act, MessageKind, NodeId, Value};
-use crate::sim::replay::Replayer;
-use crate::sim::{Event, IN_FLIGHT_MAX, Step, Time, Timing, World};
+use crate::{checks, lack, reached_voters};
+use protocol::{Act, MessageKind, NodeId, Value};
+use sim::replay::Replayer;
+use sim::{Event, IN_FLIGHT_MAX, Step, Time, Timing, World};
 use std::rc::Rc;
 
 /// The most steps of a continuation. The page keeps every state, and the class is waiting.
@@ -15,7 +15,7 @@ const PATIENCE_WITH_LOG: u32 = 12;
 
 /// The limit at which a continuation gave up.
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
-pub(crate) enum Horizon {
+pub enum Horizon {
     Time(Time),
     /// This many rounds of timeouts achieved nothing.
     Rounds(u32),

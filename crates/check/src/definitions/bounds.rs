@@ -1,7 +1,7 @@
 //! Search bounds: limits on each kind of event, on depth and on memory.
 
-use crate::protocol::{NodeId, Setup};
-use crate::sim::Event;
+use protocol::{NodeId, Setup};
+use sim::Event;
 
 /// The limits of a search.
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
@@ -188,12 +188,12 @@ impl Spent {
     }
 
     /// Returns the number of proposals that a node has started.
-    pub(crate) fn proposals(&self, node: NodeId) -> u8 {
+    pub fn proposals(&self, node: NodeId) -> u8 {
         self.proposals[node.index()]
     }
 
     /// Returns the budget spent after an event, or `None` if the event exceeds a bound.
-    pub(in crate::check) fn after(mut self, event: &Event, bounds: &Bounds) -> Option<Spent> {
+    pub(crate) fn after(mut self, event: &Event, bounds: &Bounds) -> Option<Spent> {
         let (count, limit) = match event {
             Event::Act(node, act) if act.starts_proposal() => {
                 (&mut self.proposals[node.index()], bounds.proposals)

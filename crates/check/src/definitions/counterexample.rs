@@ -2,7 +2,7 @@
 
 use super::goal::Goal;
 use super::invariant::Invariant;
-use crate::sim::{Event, World};
+use sim::{Event, World};
 
 /// A failing run from which no single step can be removed. A shorter one may exist.
 #[derive(Clone, Debug, PartialEq, Eq)]

@@ -1,8 +1,8 @@
 //! The description of an experiment that switches off one rule.
 
 use super::property::Property;
-use crate::protocol::Setup;
-use crate::sim::History;
+use protocol::Setup;
+use sim::History;
 
 /// A rule change and its consequence.
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
@@ -43,7 +43,7 @@ pub struct Trouble {
 }
 
 /// A protocol's experiments.
-pub(crate) struct Experiments {
+pub struct Experiments {
     pub list: &'static [Experiment],
     pub openings: &'static [Opening],
     /// Returns the cluster that an experiment's settings change, if it is not the protocol's default.
@@ -57,7 +57,7 @@ impl Experiments {
 }
 
 /// The prepared first steps of an experiment whose violation lies too deep to be searched from the start.
-pub(crate) struct Opening {
+pub struct Opening {
     /// The experiment's key.
     pub experiment: &'static str,
     /// The number of timeouts that the search needs after the opening.
@@ -66,11 +66,11 @@ pub(crate) struct Opening {
 }
 
 impl Trouble {
-    pub(in crate::check) const fn proposals(proposals: u32) -> Self {
+    pub(crate) const fn proposals(proposals: u32) -> Self {
         Trouble { proposals, crashes: 0, duplicates: 0 }
     }
 
-    pub(in crate::check) const fn crashing(proposals: u32) -> Self {
+    pub(crate) const fn crashing(proposals: u32) -> Self {
         Trouble { proposals, crashes: 1, duplicates: 0 }
     }
 }

@@ -1,7 +1,7 @@
 //! Search goals.
 
 use super::property::Property;
-use crate::protocol::Value;
+use protocol::Value;
 
 /// A search goal. The search ends at the first state that satisfies any of its goals.
 #[derive(Clone, Debug, PartialEq, Eq)]
@@ -51,7 +51,7 @@ impl Goal {
     }
 
     /// Whether the goal depends only on the ledger.
-    pub(in crate::check) fn is_ledger_only(&self) -> bool {
+    pub(crate) fn is_ledger_only(&self) -> bool {
         match self {
             Goal::Chosen(_)
             | Goal::Breaks(
@@ -79,7 +79,7 @@ impl Goal {
 
     /// Whether the goal depends only on the ledger, on which nodes are down and on each node's [`Self::view`]. Other
     /// goals concern future steps, so they depend on every message in flight.
-    pub(in crate::check) fn is_safety(&self) -> bool {
+    pub(crate) fn is_safety(&self) -> bool {
         !matches!(self, Goal::Stuck | Goal::Livelock(_) | Goal::Breaks(Property::NonBlocking))
     }
 }

@@ -5,8 +5,18 @@ use serde::{Deserialize, Serialize};
 use strum::{IntoStaticStr, VariantArray};
 
 /// A condition that a correct implementation maintains at every step.
-#[derive(Clone, Copy, Debug, PartialEq, Eq, IntoStaticStr, VariantArray, Serialize, Deserialize)]
-#[cfg_attr(test, derive(strum::VariantNames))]
+#[derive(
+    Clone,
+    Copy,
+    Debug,
+    PartialEq,
+    Eq,
+    IntoStaticStr,
+    VariantArray,
+    Serialize,
+    Deserialize,
+    strum::VariantNames,
+)]
 #[strum(serialize_all = "kebab-case")]
 pub enum Invariant {
     /// The command in an executed slot never changes.
@@ -39,7 +49,7 @@ impl Invariant {
     }
 
     /// The property whose proof relies on this invariant.
-    pub(crate) fn supports(self) -> Property {
+    pub fn supports(self) -> Property {
         match self {
             Invariant::ExecutedIsFinal => Property::ServersAgree,
             Invariant::PromiseOnlyGrows => Property::PromisesKept,

@@ -2,8 +2,8 @@
 
 use super::bounds::Bounds;
 use super::goal::Goal;
-use crate::protocol::{NodeId, Setup, Value};
-use crate::sim::Event;
+use protocol::{NodeId, Setup, Value};
+use sim::Event;
 
 /// A ready-made search. It finds the flaw of a flawed protocol and completes for a correct one.
 #[derive(Clone, Debug, PartialEq)]
@@ -25,7 +25,7 @@ pub struct Preset {
 }
 
 impl Preset {
-    pub(in crate::check) fn new(setup: Setup) -> Self {
+    pub(crate) fn new(setup: Setup) -> Self {
         Preset {
             setup,
             opening: Vec::new(),
@@ -37,16 +37,16 @@ impl Preset {
         }
     }
 
-    pub(in crate::check) fn within(self, bounds: Bounds) -> Self {
+    pub(crate) fn within(self, bounds: Bounds) -> Self {
         Preset { bounds, ..self }
     }
 
-    pub(in crate::check) fn seeking(self, goal: Goal) -> Self {
+    pub(crate) fn seeking(self, goal: Goal) -> Self {
         Preset { goal: Some(goal), ..self }
     }
 
     /// Sets the opening to these requests, each given as a node and a command.
-    pub(in crate::check) fn requesting(self, commands: &[(u8, &str)]) -> Self {
+    pub(crate) fn requesting(self, commands: &[(u8, &str)]) -> Self {
         let opening =
             commands.iter().map(|&(node, command)| Event::Request(NodeId(node), Value::new(command)));
         Preset { opening: opening.collect(), ..self }

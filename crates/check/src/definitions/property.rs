@@ -1,11 +1,21 @@
 //! The properties, and the verdicts on them.
 
-use crate::protocol::{Ballot, NodeId, NodeSet, Proposal, Sequence, Value};
-use crate::sim::{Choice, Decision, NumberBreach, SlotBreach};
+use protocol::{Ballot, NodeId, NodeSet, Proposal, Sequence, Value};
+use sim::{Choice, Decision, NumberBreach, SlotBreach};
 
 /// A property that is checked live on the current run.
-#[derive(Clone, Copy, Debug, PartialEq, Eq, PartialOrd, Ord, strum::IntoStaticStr, strum::VariantArray)]
-#[cfg_attr(test, derive(strum::VariantNames))]
+#[derive(
+    Clone,
+    Copy,
+    Debug,
+    PartialEq,
+    Eq,
+    PartialOrd,
+    Ord,
+    strum::IntoStaticStr,
+    strum::VariantArray,
+    strum::VariantNames,
+)]
 #[strum(serialize_all = "kebab-case")]
 pub enum Property {
     /// Only a single value is chosen.
@@ -95,7 +105,7 @@ impl Property {
     ];
 
     /// Whether a violation lasts for the rest of the run. The other properties describe only the current state.
-    pub(crate) fn is_permanent(self) -> bool {
+    pub fn is_permanent(self) -> bool {
         if matches!(
             self,
             Property::CodeRuns | Property::ExecutedOnce | Property::LeaderAppendOnly | Property::LogMatching
@@ -106,7 +116,7 @@ impl Property {
     }
 
     /// Whether a violation is a wrong result. The other properties concern progress.
-    pub(crate) fn is_safety(self) -> bool {
+    pub fn is_safety(self) -> bool {
         !matches!(self, Property::Durability | Property::NonBlocking | Property::OneLeader)
     }
 
@@ -174,7 +184,7 @@ pub enum Verdict {
     /// This server has executed this request twice.
     ExecutedTwice(NodeId, Value),
     /// The property is violated. These are the arguments of its description in the text catalogue, `broken-<key>`.
-    Violated(Vec<(&'static str, crate::protocol::Fact)>),
+    Violated(Vec<(&'static str, protocol::Fact)>),
 }
 
 impl Verdict {

@@ -1,6 +1,6 @@
 //! What a node would like to know, and the kinds of answer.
 
-use crate::protocol::{Ballot, Proposal, Value};
+use protocol::{Ballot, Proposal, Value};
 
 #[derive(Clone, Debug, PartialEq, Eq)]
 pub enum Question {

@@ -7,14 +7,14 @@
 //! `tests/check/abstraction.rs`, `tests/check/abstraction_anywhere.rs` and `tests/check/pmmc_abstraction.rs` compare
 //! the results with the full search.
 
-use crate::check::{Bounds, Goal, Spent};
-use crate::sim::{Event, World};
+use crate::{Bounds, Goal, Spent};
 use foldhash::quality::FixedState;
+use sim::{Event, World};
 use std::hash::{BuildHasher, Hash};
 use std::rc::Rc;
 
 /// The abstract view of one state.
-pub(crate) trait Abstraction {
+pub trait Abstraction {
     /// Whether an event can be taken immediately without exploring alternatives.
     fn is_free(&self, _: &Event) -> bool {
         false
@@ -38,13 +38,13 @@ pub(crate) trait Abstraction {
 }
 
 /// A protocol that has state abstractions.
-pub(crate) trait Reducible {
+pub trait Reducible {
     /// Returns a reduction that is sound for this search, if there is one.
     fn reduction(&self, root: &World, bounds: &Bounds, goals: &[Goal]) -> Option<Rc<dyn Reduction>>;
 }
 
 /// Maps the states of one search to their abstractions.
-pub(crate) trait Reduction {
+pub trait Reduction {
     fn read<'a>(
         &'a self,
         world: &'a World,

@@ -1,10 +1,10 @@
 //! What counts as outstanding work, for the goal `stuck`.
 
-use crate::protocol::Node;
-use crate::sim::World;
+use protocol::Node;
+use sim::World;
 
 /// A protocol's notion of work.
-pub(crate) trait Backlog {
+pub trait Backlog {
     /// Whether a running node is waiting for a choice, a decision, an execution or a reply.
     fn is_outstanding(&self, world: &World) -> bool;
 

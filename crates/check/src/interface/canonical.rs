@@ -12,14 +12,14 @@
 //!
 //! Each protocol's `canonical.rs` defines which other state is relevant.
 
-use crate::protocol::saturating_u32;
-use crate::protocol::{Act, Ballot, NodeId, NodeSet};
-use crate::sim::{Event, World};
 use foldhash::quality::FixedState;
+use protocol::saturating_u32;
+use protocol::{Act, Ballot, NodeId, NodeSet};
+use sim::{Event, World};
 use std::hash::{BuildHasher, Hash};
 
 /// Livelock support for a protocol in which nodes compete to get a value chosen.
-pub(crate) trait Contention {
+pub trait Contention {
     /// Whether a livelock needs failure detectors that keep suspecting a live leader.
     fn needs_false_suspicion(&self) -> bool {
         false

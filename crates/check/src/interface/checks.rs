@@ -6,16 +6,16 @@ use super::canonical::Contention;
 use super::driver::BallotDriver;
 use super::standstill::NeededQuorum;
 use super::workload::Workload;
-use crate::check::definitions::experiment::Experiments;
-use crate::check::{Bounds, Goal, Preset, Property};
-use crate::protocol::{Node, Setup};
-use crate::sim::{Event, Packet, World};
+use crate::definitions::experiment::Experiments;
+use crate::{Bounds, Goal, Preset, Property};
+use protocol::{Node, Setup};
 use serde::{Deserialize, Serialize};
+use sim::{Event, Packet, World};
 
 /// The checker's configuration for one cluster. There are no defaults, so every protocol sets every field.
 #[expect(clippy::struct_excessive_bools, reason = "independent facts")]
 #[derive(Clone, Copy)]
-pub(crate) struct Checks<'a> {
+pub struct Checks<'a> {
     /// The properties that the page shows and a search checks by default.
     pub properties: &'static [Property],
     /// Whether handlers report promises and votes, so that [`Property::PromisesKept`] can be evaluated.
@@ -55,7 +55,7 @@ impl Checks<'_> {
 
 /// The reason why a livelock search does not apply.
 #[derive(Clone, Copy)]
-pub(crate) enum NoLivelock {
+pub enum NoLivelock {
     FixedOrder,
     OneCoordinator,
     DrivenByClocks,
@@ -65,13 +65,13 @@ pub(crate) enum NoLivelock {
 
 /// The result that a protocol works towards.
 #[derive(Clone, Copy, Debug, PartialEq, Eq, Serialize, Deserialize)]
-pub(crate) enum Milestone {
+pub enum Milestone {
     Choice,
     Decision,
     Execution,
 }
 
-pub(crate) trait HasPreset {
+pub trait HasPreset {
     /// The preset with this cluster's rules.
     fn preset(&self) -> Preset;
 
@@ -87,7 +87,7 @@ pub(crate) trait HasPreset {
 }
 
 /// A protocol that can identify obsolete messages.
-pub(crate) trait Obsolescence {
+pub trait Obsolescence {
     /// Whether no shortest run delivers this message, now or later, in a search from `root` without restarts.
     fn is_obsolete(&self, packet: &Packet, receiver: &Node, root: &World, bounds: &Bounds) -> bool;
 }

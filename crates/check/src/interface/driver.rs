@@ -1,11 +1,11 @@
 //! The protocol-specific inputs to the ballot search.
 
-use crate::protocol::{Act, MessageKind, NodeId, Proposal, Sequence, Setup, Value};
-use crate::sim::{Event, Packet, Step, World, fingerprint_of};
+use protocol::{Act, MessageKind, NodeId, Proposal, Sequence, Setup, Value};
+use sim::{Event, Packet, Step, World, fingerprint_of};
 use std::rc::Rc;
 
 /// Runs the ballots of one protocol. A protocol with a log uses only its first slot.
-pub(crate) trait BallotDriver {
+pub trait BallotDriver {
     /// Returns clusters of three, four and five acceptors with the same rules, or those of them that the rules allow.
     fn clusters(&self) -> Vec<Setup>;
 
@@ -44,7 +44,7 @@ pub(crate) trait BallotDriver {
 }
 
 /// The run in which a driver starts a ballot.
-pub(crate) trait BallotRun {
+pub trait BallotRun {
     fn world(&self) -> &World;
 
     /// Applies an event, or returns `None` if it is not enabled.
@@ -67,7 +67,7 @@ pub(crate) trait BallotRun {
 
 /// The proposer of a ballot, and the value that it wants.
 #[derive(Clone, Debug, PartialEq, Eq, Hash)]
-pub(crate) struct Start {
+pub struct Start {
     pub proposer: NodeId,
     pub value: Value,
 }
@@ -91,7 +91,7 @@ impl Start {
 
 /// Fingerprints of a node's state, which do not depend on its id.
 #[derive(Clone, Copy, Debug, PartialEq, Eq, PartialOrd, Ord, Hash)]
-pub(crate) struct Signature {
+pub struct Signature {
     /// The part that shows in the node's next messages.
     pub visible: u64,
     /// The rest, which may show later.

@@ -3,7 +3,7 @@
 pub(crate) mod abstraction;
 pub(crate) mod backlog;
 pub(crate) mod canonical;
-pub(crate) mod checks;
+pub mod checks;
 pub(crate) mod driver;
 pub(crate) mod standstill;
 pub(crate) mod workload;

@@ -1,7 +1,7 @@
 //! Detects when no new proposal can be chosen until a node restarts or a link heals.
 
-use crate::protocol::{Act, Link, MessageKind, NodeId, NodeSet, Phase};
-use crate::sim::{Event, World};
+use protocol::{Act, Link, MessageKind, NodeId, NodeSet, Phase};
+use sim::{Event, World};
 
 /// The reason that no new proposal can be chosen.
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
@@ -16,7 +16,7 @@ pub enum Lack {
 
 /// The quorum that must be reachable for a new proposal to be chosen.
 #[derive(Clone, Copy)]
-pub(crate) enum NeededQuorum {
+pub enum NeededQuorum {
     /// The cluster has no fixed quorum.
     None,
     BothPhases,

@@ -1,10 +1,10 @@
 //! The protocol-specific inputs to the random search.
 
-use crate::check::{Invariant, Property};
-use crate::protocol::{Member, NodeId, NodeSet, Role, Setup, Value};
-use crate::sim::{Event, Step, World};
+use crate::{Invariant, Property};
+use protocol::{Member, NodeId, NodeSet, Role, Setup, Value};
+use sim::{Event, Step, World};
 
-pub(crate) trait Workload {
+pub trait Workload {
     /// Returns clusters with the same rules and enough nodes to expose rare bugs.
     fn larger_clusters(&self) -> Vec<Setup>;
 
@@ -63,7 +63,7 @@ pub(crate) trait Workload {
 }
 
 /// A change of members.
-pub(crate) struct Reconfiguration {
+pub struct Reconfiguration {
     pub command: Value,
     /// The servers that belong only to the old configuration.
     pub leaving: NodeSet,

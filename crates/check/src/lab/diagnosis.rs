@@ -1,7 +1,7 @@
 //! The mistakes that the lab can name, and the steps that it blames for them.
 
-use crate::protocol::{Act, Ballot, MessageKind, NodeId, Proposal, Value, script};
-use crate::sim::{Event, Packet, Step, World};
+use protocol::{Act, Ballot, MessageKind, NodeId, Proposal, Value, script};
+use sim::{Event, Packet, Step, World};
 
 /// The first step that went wrong.
 #[derive(Clone, Debug, PartialEq, Eq)]

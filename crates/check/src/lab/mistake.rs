@@ -5,8 +5,8 @@
 
 use super::diagnosis::{Action, Diagnosis, Mistake};
 use super::{Requirement, first_error, stall};
-use crate::protocol::{Ballot, Message, MessageKind, NodeId, NodeSet, Proposal, Value, script};
-use crate::sim::{Event, History, Packet};
+use protocol::{Ballot, Message, MessageKind, NodeId, NodeSet, Proposal, Value, script};
+use sim::{Event, History, Packet};
 
 /// Explains a run whose current branch fails a requirement.
 pub fn diagnose(requirement: Requirement, history: &History) -> Diagnosis {

@@ -18,10 +18,10 @@ use super::{
     BallotCoverage, BallotSearch, Bounds, Counterexample, Finder, Goal, Outcome, RandomSearch, Violation,
     judge, properties,
 };
-use crate::protocol::Setup;
-use crate::protocol::script::Config;
-use crate::sim::{Event, History, SeededRng, World};
 use progress::{Ending, Scenario};
+use protocol::Setup;
+use protocol::script::Config;
+use sim::{Event, History, SeededRng, World};
 use std::collections::VecDeque;
 use std::rc::Rc;
 

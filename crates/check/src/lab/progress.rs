@@ -1,8 +1,8 @@
 //! The scenarios in which a proposer must decide. Its ballot is the highest, and none of its messages is lost.
 
 use super::{Requirement, first_error};
-use crate::protocol::{MessageKind, NodeId, NodeSet, Role};
-use crate::sim::{Event, SeededRng, World};
+use protocol::{MessageKind, NodeId, NodeSet, Role};
+use sim::{Event, SeededRng, World};
 
 /// Code that is still sending after this many steps has stalled. The reference solution takes at most 40.
 pub(super) const STEPS_MAX: usize = 300;

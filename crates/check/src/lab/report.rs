@@ -1,13 +1,23 @@
 //! The verdicts on a student's code, and what the check covered.
 
-use crate::check::{BallotCoverage, Property};
-use crate::sim::History;
+use crate::{BallotCoverage, Property};
 use serde::{Deserialize, Serialize};
+use sim::History;
 use strum::{IntoStaticStr, VariantArray};
 
 /// A requirement on a student's code.
-#[derive(Clone, Copy, Debug, PartialEq, Eq, IntoStaticStr, VariantArray, Serialize, Deserialize)]
-#[cfg_attr(test, derive(strum::VariantNames))]
+#[derive(
+    Clone,
+    Copy,
+    Debug,
+    PartialEq,
+    Eq,
+    IntoStaticStr,
+    VariantArray,
+    Serialize,
+    Deserialize,
+    strum::VariantNames,
+)]
 #[strum(serialize_all = "kebab-case")]
 pub enum Requirement {
     /// The code runs without errors.
@@ -115,7 +125,7 @@ pub struct LabReport<R = History> {
     /// How far the exhaustive search got.
     pub exhaustive: Exhaustive,
     /// The length up to which the exhaustive search has covered every run.
-    pub(crate) exhaustive_steps: u32,
+    pub exhaustive_steps: u32,
     /// What the ballot search has covered, once it has ended.
     pub ballots: Option<BallotCoverage>,
     /// The number of random runs.
@@ -130,7 +140,7 @@ pub struct LabReport<R = History> {
 
 impl<R> LabReport<R> {
     /// Returns the report of a check that has just begun.
-    pub(crate) fn pending() -> Self {
+    pub fn pending() -> Self {
         let verdicts =
             Requirement::VARIANTS.iter().map(|&requirement| (requirement, Status::Pending)).collect();
         LabReport {
@@ -174,7 +184,7 @@ impl<R> LabReport<R> {
     }
 
     /// Converts the runs. Returns `None` if a conversion does.
-    pub(crate) fn map<S>(&self, convert: impl Fn(&R) -> Option<S>) -> Option<LabReport<S>> {
+    pub fn map<S>(&self, convert: impl Fn(&R) -> Option<S>) -> Option<LabReport<S>> {
         let verdict = |(requirement, status): &(Requirement, Status<R>)| {
             let status = match status {
                 Status::Pending => Status::Pending,
@@ -201,7 +211,7 @@ impl<R> LabReport<R> {
     }
 
     /// Ends a check that was cancelled.
-    pub(crate) fn cancel(&mut self) {
+    pub fn cancel(&mut self) {
         self.settle(|| Status::Skipped);
     }
 

@@ -1,8 +1,8 @@
 //! Finds the step at which a ballot stopped short of a decision.
 
 use super::diagnosis::{Action, Diagnosis, Mistake};
-use crate::protocol::{Ballot, MessageKind, NodeSet};
-use crate::sim::{Packet, World};
+use protocol::{Ballot, MessageKind, NodeSet};
+use sim::{Packet, World};
 
 /// Follows the run's last ballot through both phases, and returns the first thing that is missing.
 pub(super) fn diagnose(actions: &[Action<'_>], end: &World) -> Option<Diagnosis> {

@@ -1,8 +1,8 @@
 //! Compares the search for logs with an enumeration of all runs.
 #![doc(hidden)]
 
-use crate::check::logs::{LogObstacle, reach_logs};
-use crate::check::{LogTable, VoteTable};
+use crate::logs::{LogObstacle, reach_logs};
+use crate::{LogTable, VoteTable};
 use std::collections::BTreeSet;
 
 /// The ballot and value of each of three acceptors in each of two slots. 0 means none.
@@ -31,7 +31,8 @@ fn all_reachable(ballots: u8) -> BTreeSet<Logs> {
     all
 }
 
-pub fn log_search_agrees_with_unpruned_enumeration_in_ci() {
+#[test]
+fn log_search_agrees_with_unpruned_enumeration_in_ci() {
     const BALLOTS: u8 = 4;
     let reachable = all_reachable(BALLOTS);
     let slots: BTreeSet<_> = reachable.iter().map(|logs| logs[0]).collect();

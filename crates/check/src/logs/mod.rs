@@ -3,20 +3,20 @@
 //! The verdict is that of the general protocol, in which leaders are separate from the acceptors and may propose any
 //! command for a slot without a report. Servers that lead are more restricted, so a run for them is a bonus.
 
-#[cfg(feature = "cross-checks")]
-pub(crate) mod cross_checks;
+#[cfg(test)]
+mod cross_checks;
 mod answer;
 mod parse;
 pub(crate) mod player;
 mod problems;
-pub(crate) mod search;
+pub mod search;
 mod target;
 
-pub(crate) use answer::{LogObstacle, Witness};
+pub use answer::{LogObstacle, Witness};
 pub use parse::LogTable;
 pub use problems::log_problems;
-pub(crate) use problems::log_tables;
-pub(crate) use target::LogTarget;
+pub use problems::log_tables;
+pub use target::LogTarget;
 
 use super::ReachError;
 use super::protocols::synod::reach::search::plan_within;
@@ -37,7 +37,7 @@ impl LogTarget {
 }
 
 /// Decides whether a table is reachable with majority quorums. The run has servers that lead, if there is such a run.
-pub(crate) fn reach_logs(table: &LogTable) -> Result<Result<Witness, LogObstacle>, ReachError> {
+pub fn reach_logs(table: &LogTable) -> Result<Result<Witness, LogObstacle>, ReachError> {
     let target = table.target();
     Ok(match target.plan(&mut { super::VoteTable::STATES_MAX })? {
         Ok(plan) => Ok(match ladder::witness::for_table(&target) {

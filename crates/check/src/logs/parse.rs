@@ -1,11 +1,11 @@
 //! A table of logs, and its text form: `1:x 1:y / 1:x - / - 2:z`.
 
 use super::LogTarget;
-use crate::check::protocols::synod::reach::parse::{Renumbering, cells, votes};
-use crate::check::typed_table::{split_at_slashes, written};
-use crate::check::{LastVote, ReachError};
-use crate::protocol::synod::Config;
-use crate::protocol::{NodeId, Quorums};
+use crate::protocols::synod::reach::parse::{Renumbering, cells, votes};
+use crate::typed_table::{split_at_slashes, written};
+use crate::{LastVote, ReachError};
+use protocol::synod::Config;
+use protocol::{NodeId, Quorums};
 use std::fmt;
 
 /// Each acceptor's last vote in every slot.
@@ -14,13 +14,13 @@ pub struct LogTable(pub(super) Vec<Vec<Option<LastVote>>>);
 
 impl LogTable {
     /// Whether a text lists logs, and not one vote per acceptor.
-    pub(crate) fn is_meant(text: &str) -> bool {
+    pub fn is_meant(text: &str) -> bool {
         has_braces(text) || split_at_slashes(text).len() > 1
     }
 
     /// Parses logs that are separated by slashes. Each has a cell per slot, or is written as in an
     /// expectation: `{1:(1,x), 3:(2,y)}`.
-    pub(crate) fn parse(text: &str) -> Result<(Self, Renumbering), ReachError> {
+    pub fn parse(text: &str) -> Result<(Self, Renumbering), ReachError> {
         let mut rows = split_at_slashes(text);
         if rows.last().is_some_and(|row| row.trim().is_empty()) {
             return Err(ReachError::TrailingSeparator);
@@ -46,19 +46,19 @@ impl LogTable {
     }
 
     /// Rewrites one log with a single space between its cells. Text that cannot be split into cells stays as it is.
-    pub(crate) fn normalized_row(text: &str) -> String {
+    pub fn normalized_row(text: &str) -> String {
         let Ok(mut cells) = row_cells(text) else { return text.to_owned() };
         cells.resize(cells.len().max(1), String::new());
         cells.iter().map(|cell| if cell.is_empty() { "-" } else { cell }).collect::<Vec<_>>().join(" ")
     }
 
     /// The cells as text, by acceptor and slot.
-    pub(crate) fn cells(&self) -> Vec<Vec<String>> {
+    pub fn cells(&self) -> Vec<Vec<String>> {
         let cell = |vote: &Option<LastVote>| vote.as_ref().map_or("-".to_owned(), LastVote::to_string);
         self.0.iter().map(|row| row.iter().map(cell).collect()).collect()
     }
 
-    pub(crate) fn target(&self) -> LogTarget {
+    pub fn target(&self) -> LogTarget {
         let mut target = LogTarget::new(Quorums::majority((0..).map(NodeId).take(self.0.len()).collect()));
         for (acceptor, row) in self.0.iter().enumerate() {
             for (slot, vote) in row.iter().enumerate().filter_map(|(slot, vote)| Some((slot, vote.clone()?)))

@@ -2,8 +2,8 @@
 
 use super::LogTarget;
 use super::search::PlannedBallot;
-use crate::protocol::{Ballot, MessageKind, NodeId, NodeSet, Proposal, Set, Setup};
-use crate::sim::{Event, History, Packet, World};
+use protocol::{Ballot, MessageKind, NodeId, NodeSet, Proposal, Set, Setup};
+use sim::{Event, History, Packet, World};
 
 pub(crate) struct Player {
     pub history: History,

@@ -1,10 +1,10 @@
 //! Seeded "Can these logs occur?" problems. Their answers are the same whether or not the leaders are among the servers.
 
 use super::{LogObstacle, LogTable};
-use crate::check::protocols::ladder::witness;
-use crate::check::{LastVote, VoteTable};
-use crate::protocol::{Set, Value};
-use crate::sim::SeededRng;
+use crate::protocols::ladder::witness;
+use crate::{LastVote, VoteTable};
+use protocol::{Set, Value};
+use sim::SeededRng;
 
 const SERVERS: usize = 3;
 /// The two commands that compete for each slot.
@@ -24,7 +24,7 @@ pub fn log_problems(seed: u32) -> Vec<LogTable> {
 }
 
 /// Like [`log_problems`], but searches for a table only when it is needed.
-pub(crate) fn log_tables(seed: u32) -> impl Iterator<Item = LogTable> {
+pub fn log_tables(seed: u32) -> impl Iterator<Item = LogTable> {
     let mut rng = SeededRng::for_exercise(!seed);
     let mut kinds = [Kind::Reachable, Kind::Reachable, Kind::ImpossibleSlot, Kind::ImpossibleBallot];
     rng.shuffle(&mut kinds);

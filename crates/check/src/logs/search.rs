@@ -9,10 +9,10 @@
 //! votes are all overwritten is *hidden*. It can still matter, by passing a value on to a later ballot.
 
 use super::LogTarget;
-use crate::check::{LastVote, ReachError};
-use crate::protocol::ladder::NO_OP;
-use crate::protocol::saturating_u32;
-use crate::protocol::{NodeId, NodeSet, Set, Value};
+use crate::{LastVote, ReachError};
+use protocol::ladder::NO_OP;
+use protocol::saturating_u32;
+use protocol::{NodeId, NodeSet, Set, Value};
 use std::collections::{BTreeMap, VecDeque};
 use std::ops::Range;
 use std::rc::Rc;
@@ -44,7 +44,7 @@ pub(crate) struct ServerRules {
 
 /// One ballot of a run. Acceptors are identified by their index.
 #[derive(Clone, Debug)]
-pub(crate) struct PlannedBallot {
+pub struct PlannedBallot {
     pub number: u32,
     pub quorum: NodeSet,
     /// The number of slots that the leader has executed before it starts.
@@ -54,7 +54,7 @@ pub(crate) struct PlannedBallot {
 }
 
 #[derive(Clone, Debug)]
-pub(crate) struct PlannedVote {
+pub struct PlannedVote {
     pub value: Value,
     /// Whether the quorum reported the value. Otherwise it reported nothing.
     pub is_adopted: bool,

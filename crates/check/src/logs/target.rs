@@ -1,11 +1,11 @@
 //! The logs that a search tries to reach.
 
-use crate::check::{LastVote, Target};
-use crate::protocol::Quorums;
+use crate::{LastVote, Target};
+use protocol::Quorums;
 
 /// The state to reach. Ballots are numbered from 1.
 #[derive(Clone, Debug, PartialEq, Eq)]
-pub(crate) struct LogTarget {
+pub struct LogTarget {
     /// The votes by slot and acceptor, in ascending order.
     pub slots: Vec<Vec<Vec<LastVote>>>,
     /// The promised ballots, where they are prescribed. 0 means no promise.

@@ -1,9 +1,9 @@
 //! The answer to a node's question in a given state.
 
 use super::{Case, Question};
-use crate::check::protocols::questions::question;
-use crate::protocol::{Ballot, Map, NodeSet, Outcome, Premise, Proposal, Role, Setup, Value};
-use crate::sim::{History, World};
+use crate::protocols::questions::question;
+use protocol::{Ballot, Map, NodeSet, Outcome, Premise, Proposal, Role, Setup, Value};
+use sim::{History, World};
 
 impl Question {
     /// Returns the question of the node whose view this is, if its protocol and state have one.

@@ -2,10 +2,8 @@
 
 use super::answer::{has_proposed, proposals};
 use super::{Question, has_quorum, own_value};
-use crate::protocol::{
-    Act, Ballot, Message, MessageKind, NodeId, NodeSet, Proposal, Set, Setup, Timer, Value,
-};
-use crate::sim::{Event, History, World, transpose};
+use protocol::{Act, Ballot, Message, MessageKind, NodeId, NodeSet, Proposal, Set, Setup, Timer, Value};
+use sim::{Event, History, World, transpose};
 use std::rc::Rc;
 
 /// The number of steps after which the second value must be chosen.

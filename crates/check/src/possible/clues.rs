@@ -1,11 +1,9 @@
 //! What the messages that a node has received say about the other nodes.
 
-use crate::check::protocols::ladder::{asked_in, requests_in};
-use crate::protocol::ladder::{self, Request};
-use crate::protocol::{
-    Ballot, Content, Map, Message, MessageKind, Node, NodeId, Premise, Proposal, Set, Value,
-};
-use crate::sim::{Envelope, LocalHistory, NodeEvent, World};
+use crate::protocols::ladder::{asked_in, requests_in};
+use protocol::ladder::{self, Request};
+use protocol::{Ballot, Content, Map, Message, MessageKind, Node, NodeId, Premise, Proposal, Set, Value};
+use sim::{Envelope, LocalHistory, NodeEvent, World};
 
 pub(super) struct Clues {
     /// Every ballot that a message names.

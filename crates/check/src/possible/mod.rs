@@ -12,12 +12,12 @@ mod plan;
 mod search;
 
 pub use super::definitions::question::{Case, Question};
-pub(crate) use super::protocols::questions::{has_quorum, own_value};
-pub(crate) use answer::{chooses, proposals, voters};
+pub use super::protocols::questions::{has_quorum, own_value};
+pub use answer::{chooses, proposals, voters};
 
-use crate::protocol::Map;
-use crate::sim::{History, LocalHistory};
+use protocol::Map;
 use search::{CASES, Search};
+use sim::{History, LocalHistory};
 
 /// The most events at the node for which runs are searched.
 const EVENTS_MAX: usize = 400;

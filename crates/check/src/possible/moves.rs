@@ -4,10 +4,10 @@ use super::Question;
 use super::answer::{has_proposed, proposals};
 use super::clues::{current_ballot, executed_in};
 use super::search::{Attempt, Votes};
-use crate::check::protocols::ladder::asked_in;
-use crate::protocol::ladder::{Request, Server};
-use crate::protocol::{Act, Ballot, MessageKind, Node, NodeId, Phase, Premise, Proposal, Role, Timer, Value};
-use crate::sim::{Envelope, Event, NodeEvent, Step, World};
+use crate::protocols::ladder::asked_in;
+use protocol::ladder::{Request, Server};
+use protocol::{Act, Ballot, MessageKind, Node, NodeId, Phase, Premise, Proposal, Role, Timer, Value};
+use sim::{Envelope, Event, NodeEvent, Step, World};
 use std::rc::Rc;
 
 /// Why a move is tried. Within a ballot, the moves are tried in this order.

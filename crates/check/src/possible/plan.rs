@@ -1,7 +1,7 @@
 //! Turns the events that the search has found into a short run of the simulator.
 
-use crate::protocol::{Map, Setup};
-use crate::sim::{Envelope, Event, History, LocalHistory, NodeEvent, World};
+use protocol::{Map, Setup};
+use sim::{Envelope, Event, History, LocalHistory, NodeEvent, World};
 use std::rc::Rc;
 
 /// The number of steps that shortening may replay.

@@ -6,10 +6,10 @@
 
 use super::clues::{Clues, can_still_send};
 use super::{Case, Question};
-use crate::check::protocols::ladder::adopts_reports;
-use crate::check::protocols::questions::next_round;
-use crate::protocol::{Ballot, Map, MessageKind, NodeId, Set};
-use crate::sim::{Envelope, LocalHistory, NodeEvent, SeededRng, Step, World};
+use crate::protocols::ladder::adopts_reports;
+use crate::protocols::questions::next_round;
+use protocol::{Ballot, Map, MessageKind, NodeId, Set};
+use sim::{Envelope, LocalHistory, NodeEvent, SeededRng, Step, World};
 use std::rc::Rc;
 
 /// The number of [`Case`]s.

@@ -1,9 +1,9 @@
 //! Internal invariants of the protocols. A bug usually violates one of them many steps before it violates a property,
 //! so the random search monitors them.
 
-use crate::check::{Invariant, checks};
-use crate::protocol::{Ballot, NodeId, Role, Sequence};
-use crate::sim::{Event, Step, World};
+use crate::{Invariant, checks};
+use protocol::{Ballot, NodeId, Role, Sequence};
+use sim::{Event, Step, World};
 
 /// Checks the invariants along one run.
 pub(crate) struct Monitor {

@@ -10,9 +10,9 @@ pub(crate) mod standstill;
 
 use super::protocols::{self, checks};
 use super::{Property, Verdict};
-use crate::protocol::script::ScriptError;
-use crate::protocol::{FieldKey, FieldValue, NodeId, NodeSet, Numbering, Sequence, Setup};
-use crate::sim::{BrokenPromise, Ledger, World, first_conflict};
+use protocol::script::ScriptError;
+use protocol::{FieldKey, FieldValue, NodeId, NodeSet, Numbering, Sequence, Setup};
+use sim::{BrokenPromise, Ledger, World, first_conflict};
 
 /// Returns the properties that a cluster must satisfy, under the names that its lecture deck uses.
 pub fn properties(setup: &Setup) -> &'static [Property] {
@@ -21,14 +21,14 @@ pub fn properties(setup: &Setup) -> &'static [Property] {
 
 /// Returns the properties by which the page judges a run. The ladder's lower rungs promise only that clients and servers
 /// agree, but a run with two values chosen for one slot is never called safe.
-pub(crate) fn judged_properties(world: &World) -> impl Iterator<Item = Property> {
+pub fn judged_properties(world: &World) -> impl Iterator<Item = Property> {
     let promised = properties(world.setup());
     let is_needed = world.ledger().slots.conflict().is_some() && !promised.contains(&Property::SlotAgreement);
     promised.iter().copied().chain(is_needed.then_some(Property::SlotAgreement))
 }
 
 /// Returns the first safety property that a run violates.
-pub(crate) fn first_violation(world: &World) -> Option<Property> {
+pub fn first_violation(world: &World) -> Option<Property> {
     judged_properties(world).find(|&property| property.is_safety() && judge(property, world).is_violated())
 }
 
@@ -198,7 +198,7 @@ fn promises_kept(ledger: &Ledger) -> Verdict {
 #[cfg(test)]
 mod tests {
     use super::*;
-    use crate::protocol::{Ballot, Proposal, Value};
+    use protocol::{Ballot, Proposal, Value};
 
     /// No switch causes this violation, so the ledger is built by hand.
     #[test]

@@ -1,8 +1,8 @@
 //! Asks whether a state lacks the quorum that its protocol needs.
 
-use crate::check::{Lack, checks};
-use crate::protocol::{NodeId, NodeSet};
-use crate::sim::World;
+use crate::{Lack, checks};
+use protocol::{NodeId, NodeSet};
+use sim::World;
 
 /// Returns the obstacle to a new proposal and the required quorum size, or `None` if there is no obstacle or no quorum.
 pub fn lack(world: &World) -> Option<(Lack, u32)> {
@@ -10,6 +10,6 @@ pub fn lack(world: &World) -> Option<(Lack, u32)> {
 }
 
 /// The running voters to which a node has a link.
-pub(crate) fn reached_voters(world: &World, from: NodeId) -> NodeSet {
+pub fn reached_voters(world: &World, from: NodeId) -> NodeSet {
     checks(world.setup()).needed_quorum.reached_voters(world, from)
 }

@@ -13,10 +13,10 @@ pub(crate) mod synod;
 
 use super::interface::checks::Checks;
 use super::{Property, Verdict};
-use crate::protocol::{Node, Setup};
-use crate::sim::World;
+use protocol::{Node, Setup};
+use sim::World;
 
-pub(crate) fn checks(setup: &Setup) -> Checks<'_> {
+pub fn checks(setup: &Setup) -> Checks<'_> {
     match setup {
         Setup::Synod(config) => synod::checks(config),
         Setup::Attempt(config) => attempts::checks(config),
@@ -47,7 +47,7 @@ pub(super) fn judge(property: Property, world: &World) -> Verdict {
 pub(super) fn view(property: Property, node: &Node) -> Option<u64> {
     match property {
         Property::CodeRuns => return Some(node.script().is_some_and(|node| node.error().is_some()).into()),
-        Property::ExecutedOnce => return Some(crate::sim::fingerprint_of(&node.executed())),
+        Property::ExecutedOnce => return Some(sim::fingerprint_of(&node.executed())),
         Property::LeaderAppendOnly | Property::LogMatching => return Some(raft::properties::view(node)),
         _ => {}
     }

@@ -1,14 +1,14 @@
 //! What a node would like to know in each protocol, for "What could be true".
 
-use crate::check::definitions::question::Question;
-use crate::protocol::commit::Phases;
-use crate::protocol::ladder::Takeover;
-use crate::protocol::synod::Proposer;
-use crate::protocol::{Ballot, Node, NodeId, NodeState, Phase, Setup, Value};
-use crate::sim::{History, Knowledge, Observer, World};
+use crate::definitions::question::Question;
+use protocol::commit::Phases;
+use protocol::ladder::Takeover;
+use protocol::synod::Proposer;
+use protocol::{Ballot, Node, NodeId, NodeState, Phase, Setup, Value};
+use sim::{History, Knowledge, Observer, World};
 
 /// Returns the question of the node whose view this is, if its protocol and state have one.
-pub(in crate::check) fn question(view: &History) -> Option<Question> {
+pub(crate) fn question(view: &History) -> Option<Question> {
     let world = view.world();
     let observer = world.observer().filter(|observer| !world.is_down(observer.node))?;
     match (&**world.setup(), world.node(observer.node)) {
@@ -102,7 +102,7 @@ pub fn own_value(node: &Node) -> Option<&Value> {
 }
 
 /// A proposer's or server's first round above this one.
-pub(in crate::check) fn next_round(setup: &Setup, proposer: NodeId, round: u32) -> Option<u32> {
+pub(crate) fn next_round(setup: &Setup, proposer: NodeId, round: u32) -> Option<u32> {
     match setup {
         Setup::Synod(config) => config.next_round(proposer, round),
         Setup::Ladder(config) => {

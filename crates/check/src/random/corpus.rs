@@ -4,7 +4,7 @@
 //! states, so an unusual node state gets as many walks as a common one.
 
 use super::path::Path;
-use crate::sim::{SeededRng, World};
+use sim::{SeededRng, World};
 use std::collections::BTreeMap;
 
 const GROUP_SIZE: usize = 8;

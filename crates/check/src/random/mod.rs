@@ -22,12 +22,12 @@ use super::ballots::stall_after;
 use super::properties::invariants::Monitor;
 use super::shrink::shrink;
 use super::{Counterexample, Goal, Invariant, Violation, checks};
-use crate::protocol::Setup;
-use crate::sim::{Event, SeededRng, World};
 use corpus::Corpus;
 use path::{Move, Path};
+use protocol::Setup;
 use recovery::{Recovery, shrink_stall};
 use serde::{Deserialize, Serialize};
+use sim::{Event, SeededRng, World};
 use std::ops::Range;
 use std::rc::Rc;
 use summary::Summary;
@@ -205,7 +205,7 @@ impl RandomSearch {
     }
 
     /// Whether [progress checks](Self::with_progress_checks) apply to a cluster.
-    pub(crate) fn checks_progress(setup: &Setup) -> bool {
+    pub fn checks_progress(setup: &Setup) -> bool {
         checks(setup).workload.promises_progress(&World::new(Rc::new(setup.clone())), setup.nodes().collect())
     }
 

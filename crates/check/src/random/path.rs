@@ -3,7 +3,7 @@
 //! A duplicate may turn out to be useful only long after the original was delivered. A walk may therefore redeliver any
 //! earlier message, and the duplication is inserted when the path is turned into a run.
 
-use crate::sim::{Event, Packet, SeededRng, World};
+use sim::{Event, Packet, SeededRng, World};
 use std::rc::Rc;
 
 /// The steps from the start of the search. Clones share their common prefix.

@@ -5,11 +5,11 @@
 
 use super::path::Path;
 use super::recovery::Recovery;
-use crate::check::continuation::fair::{FairRun, routine_step};
-use crate::check::interface::workload::Reconfiguration;
-use crate::check::{Goal, Violation, checks};
-use crate::protocol::{NodeId, NodeSet, Timer, Value};
-use crate::sim::{Event, SeededRng, World};
+use crate::continuation::fair::{FairRun, routine_step};
+use crate::interface::workload::Reconfiguration;
+use crate::{Goal, Violation, checks};
+use protocol::{NodeId, NodeSet, Timer, Value};
+use sim::{Event, SeededRng, World};
 
 // The chances per thousand, tuned on the planted bugs.
 const TAKES_PART: u32 = 450;

@@ -5,11 +5,11 @@
 //! and not a proof, and a stall that needs another schedule is missed.
 
 use super::path::{Move, Path};
-use crate::check::checks;
-use crate::check::continuation::fair::{FairRun, PATIENCE, running, work_done};
-use crate::check::interface::workload::Workload;
-use crate::protocol::{Act, NodeId, NodeSet, Role, Timer, Value};
-use crate::sim::{Event, SeededRng, World, is_client_waiting};
+use crate::checks;
+use crate::continuation::fair::{FairRun, PATIENCE, running, work_done};
+use crate::interface::workload::Workload;
+use protocol::{Act, NodeId, NodeSet, Role, Timer, Value};
+use sim::{Event, SeededRng, World, is_client_waiting};
 
 /// A recovery that takes more steps than this exchanges messages for ever.
 const STEPS_MAX: usize = 8_000;
@@ -152,8 +152,7 @@ pub(super) fn shrink_stall(root: &World, events: &[Event]) -> Vec<Event> {
         }
         recovery.stalls().then_some(recovery)
     };
-    let shrunk =
-        crate::check::shrink::shrink_while(root, events, &|events| stalled(events).map(|_| events.len()));
+    let shrunk = crate::shrink::shrink_while(root, events, &|events| stalled(events).map(|_| events.len()));
     let Some(recovery) = stalled(&shrunk) else { return shrunk };
     let mut events = recovery.path.events(root);
     events.truncate(recovery.last_progress.min(shrunk.len() + SHOWN_MAX));

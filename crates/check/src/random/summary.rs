@@ -3,9 +3,9 @@
 //! Ballots and values are described relative to the chosen proposal, or else to the highest vote. States that differ
 //! only in names or in the size of their ballots therefore have the same summary. A log is summarized by one slot.
 
-use crate::check::interface::workload::Workload;
-use crate::protocol::{Ballot, NodeId, Phase, Proposal, Sequence, Value};
-use crate::sim::{Step, World, fingerprint_of};
+use crate::interface::workload::Workload;
+use protocol::{Ballot, NodeId, Phase, Proposal, Sequence, Value};
+use sim::{Step, World, fingerprint_of};
 use std::cmp::Ordering;
 
 pub(super) struct Summary<'a> {

@@ -5,9 +5,9 @@
 //! delivery almost never keeps a message in flight for long.
 
 use super::path::{Move, Path};
-use crate::check::interface::workload::Workload;
-use crate::protocol::{Act, MessageKind, NodeId, NodeSet, Role, Value};
-use crate::sim::{Event, MsgId, Packet, SeededRng, Step, World};
+use crate::interface::workload::Workload;
+use protocol::{Act, MessageKind, NodeId, NodeSet, Role, Value};
+use sim::{Event, MsgId, Packet, SeededRng, Step, World};
 use std::rc::Rc;
 
 /// The maximum number of crashed nodes. Crashing more rarely leads to new states.

@@ -1,8 +1,8 @@
 //! Looks up a protocol's ballot canonicalization, which `interface/canonical.rs` explains.
 
-use crate::check::{Contention, checks};
-use crate::protocol::Setup;
-use crate::sim::World;
+use crate::{Contention, checks};
+use protocol::Setup;
+use sim::World;
 
 pub(super) fn contention(setup: &Setup) -> Option<&dyn Contention> {
     checks(setup).livelock.ok()

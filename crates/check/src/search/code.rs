@@ -1,7 +1,7 @@
 //! States encoded as lists of interned ids, and the search frontier.
 
-use crate::protocol::NodeSet;
-use crate::protocol::saturating_u32;
+use protocol::NodeSet;
+use protocol::saturating_u32;
 
 /// A state, as the ids of its parts in the [`Interner`](super::interner::Interner).
 #[derive(Clone, Debug, Default)]

@@ -1,16 +1,16 @@
 //! Tracks the progress made by the explored runs. A search in which nothing is chosen passes vacuously.
 
-use crate::check::interface::checks::Milestone;
-use crate::check::{Bounds, Goal, Lack, checks, lack};
-use crate::protocol::{Act, FieldValue, Node, NodeId, NodeSet, NodeState, Phase, Sequence, Setup};
-use crate::sim::{Event, Ledger, World};
+use crate::interface::checks::Milestone;
+use crate::{Bounds, Goal, Lack, checks, lack};
+use protocol::{Act, FieldValue, Node, NodeId, NodeSet, NodeState, Phase, Sequence, Setup};
 use serde::{Deserialize, Serialize};
+use sim::{Event, Ledger, World};
 
 /// The progress made by the explored runs.
 #[derive(Clone, Copy, Debug, PartialEq, Eq, Serialize, Deserialize)]
 pub struct Coverage {
     /// The kind of result that is counted, or `None` if the protocol only elects leaders.
-    pub(crate) milestone: Option<Milestone>,
+    pub milestone: Option<Milestone>,
     /// The most slots that one run filled. Without a log, it is 1 if a value was chosen or a transaction decided.
     pub slots: u32,
     /// The most slots filled by a run with a leader change, or `None` if there was no such run.

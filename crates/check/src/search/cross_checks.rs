@@ -2,10 +2,10 @@
 #![doc(hidden)]
 
 use super::moves::moves;
-use crate::check::search::{Search, VisitedSet};
-use crate::check::{Bounds, Spent};
-use crate::protocol::Setup;
-use crate::sim::{World, fingerprint_of, world_fingerprint};
+use crate::search::{Search, VisitedSet};
+use crate::{Bounds, Spent};
+use protocol::Setup;
+use sim::{World, fingerprint_of, world_fingerprint};
 use std::rc::Rc;
 
 /// Returns the distinct and generated state counts, computed without interning.
@@ -35,7 +35,8 @@ fn plain_counts(root: &World, bounds: &Bounds) -> [u64; 2] {
     counts
 }
 
-pub fn interned_search_matches_plain_state_counts_in_ci() {
+#[test]
+fn interned_search_matches_plain_state_counts_in_ci() {
     let no_faults = "proposals=2 timers=2 depth=5 memory=2000";
     let all_faults =
         "proposals=2 timers=1 crashes=1 restarts=1 drops=1 duplicates=1 partitions=1 depth=3 memory=2000";

@@ -15,9 +15,9 @@ use super::livelock::LoopSearch;
 use super::outcome::{Limit, Outcome, SearchProgress};
 use super::stuck::StuckCheck;
 use super::visited::VisitedSet;
-use crate::check::{Bounds, Goal, Spent};
-use crate::protocol::saturating_u32;
-use crate::sim::{Event, World};
+use crate::{Bounds, Goal, Spent};
+use protocol::saturating_u32;
+use sim::{Event, World};
 
 /// A bounded search of the reachable states, which the caller can advance in slices.
 pub struct Search {

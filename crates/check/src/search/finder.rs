@@ -7,9 +7,9 @@ use super::outcome::{Limit, Outcome, SearchProgress};
 use super::partial_order::PartialOrderSearch;
 use super::reduced::AbstractSearch;
 use super::strategy::Strategy;
-use crate::check::interface::abstraction::Reduction;
-use crate::check::{Bounds, Goal, Spent, checks};
-use crate::sim::World;
+use crate::interface::abstraction::Reduction;
+use crate::{Bounds, Goal, Spent, checks};
+use sim::World;
 use std::rc::Rc;
 
 /// Runs the reduced search where it is sound, and the full search otherwise.

@@ -1,8 +1,8 @@
 //! Evaluates goals during a search.
 
-use crate::check::{Goal, Property, checks, judge, protocols};
-use crate::protocol::{Node, Setup};
-use crate::sim::{World, fingerprint_of};
+use crate::{Goal, Property, checks, judge, protocols};
+use protocol::{Node, Setup};
+use sim::{World, fingerprint_of};
 
 impl Goal {
     /// Whether the goal applies to a cluster. A search for an inapplicable goal would pass vacuously.

@@ -9,9 +9,9 @@ use super::coverage::{self, Coverage};
 use super::leases::LeaseOrders;
 use super::memo::Memo;
 use super::moves::{BallotToBeat, splits};
-use crate::check::{Bounds, Goal, Spent};
-use crate::protocol::{Link, Node, NodeId, NodeSet, Set, Setup, Timer};
-use crate::sim::{
+use crate::{Bounds, Goal, Spent};
+use protocol::{Link, Node, NodeId, NodeSet, Set, Setup, Timer};
+use sim::{
     Divergence, Event, LeaseChange, Ledger, MsgId, Packet, Parts, PendingTimer, World, cuts_fingerprint,
     fingerprint_of, ledger_fingerprint, node_fingerprint, packet_fingerprint,
 };

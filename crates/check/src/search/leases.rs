@@ -1,7 +1,7 @@
 //! The order of the leases and grants. It spans several nodes, so it is a part of the state of its own.
 
-use crate::protocol::{NodeId, saturating_u32};
-use crate::sim::{LeaseChange, lease_order_fingerprint};
+use protocol::{NodeId, saturating_u32};
+use sim::{LeaseChange, lease_order_fingerprint};
 
 /// The orders that a search has met, each with its servers oldest first, and its fingerprint. There are few.
 #[derive(Default)]

@@ -13,10 +13,10 @@ use super::canonical::{self, contention};
 use super::moves::moves;
 use super::outcome::{Limit, Outcome, SearchProgress};
 use super::visited::VisitedSet;
-use crate::check::{Bounds, Goal};
-use crate::protocol::saturating_u32;
-use crate::protocol::{Act, NodeId, Role};
-use crate::sim::{Event, World};
+use crate::{Bounds, Goal};
+use protocol::saturating_u32;
+use protocol::{Act, NodeId, Role};
+use sim::{Event, World};
 use std::collections::{BTreeMap, VecDeque};
 
 /// Approximate bytes per map entry and per unexpanded state.
@@ -388,8 +388,8 @@ fn reply_bit(world: &World, event: &Event) -> u32 {
 #[cfg(test)]
 mod tests {
     use super::*;
-    use crate::protocol::Setup;
-    use crate::protocol::synod::Config;
+    use protocol::Setup;
+    use protocol::synod::Config;
     use std::rc::Rc;
 
     #[test]

@@ -2,9 +2,9 @@
 //!
 //! Identical messages to one node count as one move, because the node cannot tell them apart.
 
-use crate::check::{Bounds, checks};
-use crate::protocol::{Act, Ballot, NodeId, NodeSet};
-use crate::sim::{Event, MsgId, Packet, World};
+use crate::{Bounds, checks};
+use protocol::{Act, Ballot, NodeId, NodeSet};
+use sim::{Event, MsgId, Packet, World};
 use std::rc::Rc;
 
 /// Returns the events that a search considers in a state, in a fixed order. Deliveries to crashed nodes are omitted,

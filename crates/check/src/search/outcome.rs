@@ -1,7 +1,7 @@
 //! The results and statistics that every search reports.
 
-use crate::check::Goal;
-use crate::sim::Event;
+use crate::Goal;
+use sim::Event;
 
 /// The result of a search.
 #[derive(Clone, Debug, PartialEq, Eq)]

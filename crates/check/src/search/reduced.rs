@@ -10,11 +10,11 @@ use super::moves::BallotToBeat;
 use super::outcome::{Outcome, SearchProgress};
 use super::strategy::{Strategy, exhausted};
 use super::visited::VisitedSet;
-use crate::check::interface::abstraction::Reduction;
-use crate::check::{Bounds, Goal, Spent};
-use crate::protocol::NodeSet;
-use crate::protocol::saturating_u32;
-use crate::sim::{Event, World};
+use crate::interface::abstraction::Reduction;
+use crate::{Bounds, Goal, Spent};
+use protocol::NodeSet;
+use protocol::saturating_u32;
+use sim::{Event, World};
 use std::collections::VecDeque;
 use std::rc::Rc;
 

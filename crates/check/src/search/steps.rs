@@ -2,8 +2,8 @@
 
 use super::code::EncodedState;
 use super::interner::{Cause, Interner, Kind, NEVER, Reaction, Successor};
-use crate::protocol::{Link, NodeId, Observation};
-use crate::sim::{Event, LeaseChange, MsgId, World, fingerprint_of, packet_fingerprint};
+use protocol::{Link, NodeId, Observation};
+use sim::{Event, LeaseChange, MsgId, World, fingerprint_of, packet_fingerprint};
 
 impl Interner {
     /// Fills `causes` with the transitions from a state, in a fixed order: local actions, deliveries, then other

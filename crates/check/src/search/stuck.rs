@@ -14,11 +14,11 @@ use super::code::{EncodedState, Frontier};
 use super::interner::{Cause, Interner, Kind};
 use super::outcome::Limit;
 use super::visited::VisitedSet;
-use crate::check::interface::backlog::has_laggard;
-use crate::check::properties::standstill::reached_voters;
-use crate::check::{Bounds, Goal, Spent, checks};
-use crate::protocol::{Act, MessageKind, saturating_u32};
-use crate::sim::{Event, SeededRng, World};
+use crate::interface::backlog::has_laggard;
+use crate::properties::standstill::reached_voters;
+use crate::{Bounds, Goal, Spent, checks};
+use protocol::{Act, MessageKind, saturating_u32};
+use sim::{Event, SeededRng, World};
 
 const ATTEMPTS: u32 = 30;
 /// The further attempts, which may begin with a timeout although messages are in flight.

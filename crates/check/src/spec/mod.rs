@@ -11,4 +11,4 @@ pub use shape::{Constants, ConstantsError};
 pub use steps::{Action, Broken, Steps};
 
 /// The text of the specification.
-pub const SPECIFICATION: &str = include_str!("../../../static/spec/Paxos.tla");
+pub const SPECIFICATION: &str = include_str!("../../../../static/spec/Paxos.tla");

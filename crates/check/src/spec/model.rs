@@ -2,7 +2,7 @@
 
 use super::shape::Constants;
 use super::{Broken, SPECIFICATION};
-use crate::protocol::{Quorums, Setup};
+use protocol::{Quorums, Setup};
 use std::fmt::Write as _;
 
 /// An input file for TLC. Run TLC with `-deadlock`, since behaviours may terminate.
@@ -32,7 +32,7 @@ impl TlcFile {
 
     /// Returns the file's text for a single-decree Paxos cluster. A comment in it lists any changed rule that the
     /// specification cannot express.
-    pub(crate) fn text_for(self, setup: &Setup) -> String {
+    pub fn text_for(self, setup: &Setup) -> String {
         let mut bugs = Vec::new();
         let mut notes = String::new();
         if let Some(quorums) = setup.quorums().filter(|quorums| *quorums != Quorums::majority(quorums.voters))

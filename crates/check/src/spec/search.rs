@@ -9,7 +9,7 @@
 
 use super::shape::{Constants, ConstantsError};
 use super::steps::{Action, Broken, Steps};
-use crate::check::search::{PackedState, VisitedSet};
+use crate::search::{PackedState, VisitedSet};
 
 /// Options for a search of the specification.
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]

@@ -10,8 +10,8 @@
 //! `maxBal` is the highest ballot in which an acceptor has promised or voted; `maxVBal` is the highest in which it has
 //! voted.
 
-use crate::protocol::Setup;
-use crate::protocol::saturating_u32;
+use protocol::Setup;
+use protocol::saturating_u32;
 
 /// The constants of the specification.
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]

@@ -1,7 +1,7 @@
 //! The actions of the specification on packed states.
 
 use super::shape::Constants;
-use crate::check::search::PackedState;
+use crate::search::PackedState;
 
 /// A step of the specification.
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]

@@ -3,12 +3,12 @@
 use std::collections::BTreeMap;
 
 /// Rewrites the fields of Paxos as votes, `(1,x)`, and as logs, `{1:(1,x)}`.
-pub(crate) fn as_votes(text: &str) -> String {
+pub fn as_votes(text: &str) -> String {
     pvalues_as_logs(&plain(text))
 }
 
 /// Rewrites the fields of Raft as lists of terms, `[1,3]`. Fails with two entries that differ only in their commands.
-pub(crate) fn as_terms(text: &str) -> Result<String, [String; 2]> {
+pub fn as_terms(text: &str) -> Result<String, [String; 2]> {
     let text = plain(text);
     let logs = text.split('{').skip(1).filter_map(|rest| Some(rest.split_once('}')?.0));
     let entries = logs.flat_map(|log| log.split_inclusive(')'));
@@ -25,7 +25,7 @@ pub(crate) fn as_terms(text: &str) -> Result<String, [String; 2]> {
 }
 
 /// Removes the fields' names, and rewrites the inspector's logs.
-pub(crate) fn plain(text: &str) -> String {
+pub fn plain(text: &str) -> String {
     let names = [("accepted =", ""), ("log =", ""), ("accepted (", "("), ("voted (", "(")];
     let text = names.iter().fold(text.to_owned(), |text, (name, rest)| text.replace(name, rest));
     inspected_as_logs(&text)
@@ -62,7 +62,7 @@ impl<'a> Inspected<'a> {
 }
 
 /// Whether a text is one log as it is copied from the inspector, with an entry on each line.
-pub(crate) fn is_one_inspected_log(text: &str) -> bool {
+pub fn is_one_inspected_log(text: &str) -> bool {
     let slot =
         |line: &str| Some(Inspected::at_start(line.trim()).filter(|entry| entry.rest.is_empty())?.slot);
     let slots: Option<Vec<u32>> = text.trim().lines().map(slot).collect();

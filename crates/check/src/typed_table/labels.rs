@@ -96,7 +96,7 @@ fn after_label(rest: &str) -> &str {
     rest.strip_prefix(['\t', ';', ',']).unwrap_or(rest)
 }
 
-pub(crate) fn without_label(row: &str) -> &str {
+pub fn without_label(row: &str) -> &str {
     split_label(row).map_or(row, |(_, rest)| rest)
 }
 

@@ -3,16 +3,16 @@
 //! A wrong guess would give the opposite verdict, so a text with two plausible readings is refused.
 
 mod labels;
-pub(crate) mod fields;
-pub(crate) mod pairs;
+pub mod fields;
+pub mod pairs;
 mod syntax;
 
-pub(crate) use labels::without_label;
-pub(crate) use syntax::{EMPTY, LayoutError, cells, split_at_slashes, written};
+pub use labels::without_label;
+pub use syntax::{EMPTY, LayoutError, cells, split_at_slashes, written};
 use syntax::{loosest_separator, split, without_outer_bars, words};
 
 #[derive(Debug, PartialEq, Eq)]
-pub(crate) enum Layout {
+pub enum Layout {
     /// The cells of each server.
     Rows(Vec<Vec<String>>),
     /// One line of single cells, which only the protocol's notation can tell from one server's log.

@@ -4,7 +4,7 @@ use std::collections::{BTreeMap, BTreeSet};
 use std::ops::Range;
 
 /// A table whose ballots are round.server.
-pub(crate) struct Dotted {
+pub struct Dotted {
     pub text: String,
     /// The pair for which each new ballot stands.
     pub pairs: BTreeMap<String, String>,
@@ -33,7 +33,7 @@ fn pairs(text: &str) -> Vec<Pair<'_>> {
     text.match_indices('(').filter_map(pair_at).collect()
 }
 
-pub(crate) fn has_pairs(text: &str) -> bool {
+pub fn has_pairs(text: &str) -> bool {
     !pairs(text).is_empty()
 }
 
@@ -51,7 +51,7 @@ fn rank(name: &str) -> Option<u32> {
 }
 
 /// Fails with two ballots of one round, if their owners' names do not say which is higher.
-pub(crate) fn dotted(text: &str) -> Result<Dotted, [String; 2]> {
+pub fn dotted(text: &str) -> Result<Dotted, [String; 2]> {
     let found = pairs(text);
     let written = |pair: &Pair<'_>| format!("({},{})", pair.round, pair.owner);
     for pair in &found {

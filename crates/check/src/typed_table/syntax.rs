@@ -1,13 +1,13 @@
 //! Splits a line into cells and writes cells back. Also defines the errors for a table that is unclear.
 
 /// The cell that stands for no vote or entry.
-pub(crate) const EMPTY: &str = "-";
+pub const EMPTY: &str = "-";
 
 /// The separators, from the one that binds loosest. Spaces bind tighter than any.
 pub(super) const SEPARATORS: [char; 4] = ['|', '\t', ';', ','];
 
 #[derive(Clone, Debug, PartialEq, Eq)]
-pub(crate) enum LayoutError {
+pub enum LayoutError {
     /// Both readings, each written so that it is unambiguous.
     Ambiguous(String, String),
     /// Some servers have a label and others none, or a number is missing or repeated.
@@ -47,7 +47,7 @@ impl LayoutError {
 }
 
 /// Writes rows with slashes between them.
-pub(crate) fn written(rows: &[Vec<String>]) -> String {
+pub fn written(rows: &[Vec<String>]) -> String {
     let row = |cells: &Vec<String>| if cells.is_empty() { EMPTY.to_owned() } else { cells.join(" ") };
     rows.iter().map(row).collect::<Vec<_>>().join(" / ")
 }
@@ -58,7 +58,7 @@ pub(super) fn without_outer_bars(line: &str) -> &str {
 }
 
 /// Splits a line at each slash that is not inside a value such as `1:a/b` or `1:1/2`.
-pub(crate) fn split_at_slashes(line: &str) -> Vec<&str> {
+pub fn split_at_slashes(line: &str) -> Vec<&str> {
     let mut parts = Vec::new();
     let mut start = 0;
     for (at, _) in line.match_indices('/') {
@@ -112,7 +112,7 @@ pub(super) fn words(text: &str) -> Vec<String> {
 }
 
 /// Splits a row into cells. Spaces only separate, but two other separators enclose an empty cell.
-pub(crate) fn cells(line: &str) -> Vec<String> {
+pub fn cells(line: &str) -> Vec<String> {
     let row = without_outer_bars(line);
     if loosest_separator(row).is_none() {
         return words(row);

@@ -47,7 +47,7 @@ static DECKS: LazyLock<(Vec<Deck>, Vec<Vec<Scene>>)> = LazyLock::new(|| {
         let scene_count = u32::try_from(scenes.len()).expect("a deck is short");
         (Deck { key, title, by, scene_count, covered: scene_count }, scenes)
     };
-    include_str!("../../../static/scenes.txt").split("\n[").skip(1).map(deck).unzip()
+    include_str!("../../../../static/scenes.txt").split("\n[").skip(1).map(deck).unzip()
 });
 
 /// Parses `id kind title` lines.

@@ -1,11 +1,9 @@
 //! The index of lessons and scenarios.
 
-use super::library::START_GROUPS;
+use super::library::{LESSONS, SCENARIOS, TRANSLATIONS};
 use super::listing::Listing;
 use super::site::Catalogue;
-use crate::lesson::{BUILT_IN, BUILT_IN_STARTS, TRANSLATIONS};
-use crate::text::{ENGLISH, current_language, phrase};
-use std::sync::LazyLock;
+use text::{ENGLISH, current_language, phrase};
 
 /// A lesson or scenario in the catalogue.
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
@@ -32,26 +30,12 @@ pub struct Entry {
     pub text_language: &'static str,
 }
 
-type Listings = LazyLock<Vec<Listing>>;
-
-static LESSONS: Listings = LazyLock::new(|| listings(BUILT_IN));
-static SCENARIOS: Listings = LazyLock::new(|| listings(BUILT_IN_STARTS));
-static TRANSLATED: Listings =
-    LazyLock::new(|| TRANSLATIONS.iter().map(|&(_, slug, source)| Listing::new(slug, source)).collect());
-
-fn listings(sources: &[(&'static str, &'static str)]) -> Vec<Listing> {
-    sources.iter().map(|&(slug, source)| Listing::new(slug, source)).collect()
-}
-
 fn find(listings: &'static [Listing], slug: &str) -> Option<&'static Listing> {
     listings.iter().find(|listing| listing.slug == slug)
 }
 
 fn translation(tag: &str, slug: &str) -> Option<&'static Listing> {
-    TRANSLATIONS
-        .iter()
-        .position(|translation| (translation.0, translation.1) == (tag, slug))
-        .map(|at| &TRANSLATED[at])
+    TRANSLATIONS.iter().find(|(listing, own)| (*own, listing.slug) == (tag, slug)).map(|(listing, _)| listing)
 }
 
 impl Catalogue {
@@ -70,17 +54,13 @@ impl Catalogue {
 
     /// Returns the scenarios, ordered by group. Each has its group's key as its chapter.
     pub fn scenarios(self) -> impl Iterator<Item = Entry> {
-        SCENARIOS
-            .iter()
-            .zip(START_GROUPS)
-            .filter(move |(scenario, _)| !self.replaces(scenario))
-            .map(Entry::scenario)
+        SCENARIOS.iter().filter(move |(scenario, _)| !self.replaces(scenario)).map(Entry::scenario)
     }
 
     /// Finds a lesson or scenario by its slug. It also finds the built-in lessons that a course leaves out, so that
     /// links to them keep working.
     pub fn find(self, slug: &str) -> Option<Entry> {
-        let scenario = || SCENARIOS.iter().zip(START_GROUPS).find(|(listing, _)| listing.slug == slug);
+        let scenario = || SCENARIOS.iter().find(|(listing, _)| listing.slug == slug);
         (find(self.own, slug).map(Entry::of))
             .or_else(|| find(&LESSONS, slug).map(Entry::built_in))
             .or_else(|| scenario().map(Entry::scenario))
@@ -130,12 +110,12 @@ impl Entry {
         }
     }
 
-    fn scenario((listing, group): (&'static Listing, &&'static str)) -> Self {
+    fn scenario((listing, group): &'static (Listing, &'static str)) -> Self {
         Entry { chapter: group, is_start: true, ..Entry::built_in(listing) }
     }
 
     /// Whether the lesson comes from a course folder.
-    pub(crate) fn is_own(&self) -> bool {
+    pub fn is_own(&self) -> bool {
         self.is_own
     }
 
@@ -155,7 +135,7 @@ impl Entry {
     }
 
     /// Returns each block of prose, after the title of its part. The introduction's is empty.
-    pub(crate) fn passages(&self) -> impl Iterator<Item = (&'static str, &'static str)> + use<> {
+    pub fn passages(&self) -> impl Iterator<Item = (&'static str, &'static str)> + use<> {
         let outline = self.text().outline();
         outline
             .passages
@@ -169,17 +149,17 @@ impl Entry {
     }
 
     /// The Markdown source in [`Entry::text_language`].
-    pub(crate) fn source(&self) -> &'static str {
-        self.text().source
+    pub fn source(&self) -> &'static str {
+        self.text().source()
     }
 
     /// The number of questions and tasks in the lesson.
-    pub(crate) fn graded_count(&self) -> usize {
+    pub fn graded_count(&self) -> usize {
         self.text().outline().graded_ids.len()
     }
 
     /// The id that the author has given the question or task at this position.
-    pub(crate) fn graded_id(&self, position: usize) -> Option<&'static str> {
+    pub fn graded_id(&self, position: usize) -> Option<&'static str> {
         self.text().outline().graded_ids.get(position)?.as_deref()
     }
 

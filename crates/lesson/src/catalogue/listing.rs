@@ -1,17 +1,23 @@
 //! What the catalogue knows about one lesson file. Each part is parsed when it is first needed.
 
 use super::syllabus::CourseFile;
-use crate::lesson::parsing::front;
-use crate::lesson::parsing::outline::{self, Outline};
-use std::sync::OnceLock;
+use crate::parsing::front;
+use crate::parsing::outline::{self, Outline};
+use std::sync::{LazyLock, OnceLock};
+use text::content;
 
 /// A lesson file in the catalogue.
 pub(super) struct Listing {
     pub slug: &'static str,
-    pub source: &'static str,
+    source: Source,
     file: Option<&'static CourseFile>,
     head: OnceLock<Option<Head>>,
     outline: OnceLock<Outline>,
+}
+
+enum Source {
+    BuiltIn(&'static content::File),
+    Course(&'static str),
 }
 
 /// The front matter, which is enough to list a lesson.
@@ -24,18 +30,41 @@ pub(super) struct Head {
 }
 
 impl Listing {
-    pub fn new(slug: &'static str, source: &'static str) -> Self {
-        Listing { slug, source, file: None, head: OnceLock::new(), outline: OnceLock::new() }
+    pub fn built_in(slug: &'static str, file: &'static content::File) -> Self {
+        Listing {
+            slug,
+            source: Source::BuiltIn(file),
+            file: None,
+            head: OnceLock::new(),
+            outline: OnceLock::new(),
+        }
     }
 
-    pub fn in_course(self, file: Option<&'static CourseFile>) -> Self {
-        Listing { file, ..self }
+    pub fn in_course(slug: &'static str, text: &'static str, file: Option<&'static CourseFile>) -> Self {
+        Listing { slug, source: Source::Course(text), file, head: OnceLock::new(), outline: OnceLock::new() }
+    }
+
+    /// Returns `None` until the page has downloaded the lesson.
+    fn text(&self) -> Option<&'static str> {
+        match self.source {
+            Source::BuiltIn(file) => file.read(),
+            Source::Course(text) => Some(text),
+        }
+    }
+
+    /// The Markdown source, or an empty stand-in; see [`content`].
+    pub fn source(&self) -> &'static str {
+        self.text().unwrap_or_default()
     }
 
     /// Returns `None` if the front matter is invalid.
     pub fn head(&self) -> Option<&Head> {
         let parse = || {
-            let front = front::parse(&front::normalize(self.source), &mut Vec::new()).ok()?;
+            let start = match self.source {
+                Source::BuiltIn(file) => file.head,
+                Source::Course(text) => text,
+            };
+            let front = front::parse(&front::normalize(start), &mut Vec::new()).ok()?;
             Some(Head {
                 title: front
                     .title
@@ -53,8 +82,10 @@ impl Listing {
     }
 
     pub fn outline(&self) -> &Outline {
+        static STAND_IN: LazyLock<Outline> = LazyLock::new(Outline::default);
+        let Some(text) = self.text() else { return &STAND_IN };
         self.outline.get_or_init(|| {
-            outline::parse(self.source, self.head().map_or("", |head| &head.title)).unwrap_or_default()
+            outline::parse(text, self.head().map_or("", |head| &head.title)).unwrap_or_default()
         })
     }
 }

@@ -12,3 +12,4 @@ pub(super) mod library;
 mod listing;
 pub(super) mod site;
 pub(super) mod syllabus;
+pub(crate) mod path;

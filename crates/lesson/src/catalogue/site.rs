@@ -2,7 +2,7 @@
 
 use super::listing::Listing;
 use super::syllabus::{CourseFile, Destination, Syllabus};
-use crate::protocol::script::LabStage;
+use protocol::script::LabStage;
 
 /// The lessons and files of a site. The default has only the built-in ones.
 #[derive(Clone, Copy, Debug, Default, PartialEq)]
@@ -13,16 +13,16 @@ pub struct Catalogue {
     /// The lesson whose links [`Catalogue::destination`] resolves.
     file: Option<&'static CourseFile>,
     /// In a lecture, a picture that the course lacks stays a picture. The browser has it, or reports it as missing.
-    pub(in crate::lesson) keeps_unknown_pictures: bool,
+    pub(crate) keeps_unknown_pictures: bool,
 }
 
 impl Catalogue {
-    /// Returns the catalogue of a site with a course. An [`Entry`](crate::lesson::Entry) has `'static` texts, so the
+    /// Returns the catalogue of a site with a course. An [`Entry`](crate::Entry) has `'static` texts, so the
     /// course's memory is never freed.
     pub fn new(syllabus: Syllabus) -> Self {
         let syllabus: &'static Syllabus = Box::leak(Box::new(syllabus));
         let own = syllabus.order.iter().filter_map(|slug| {
-            Some(Listing::new(slug, syllabus.sources.get(slug)?).in_course(syllabus.files.get(slug)))
+            Some(Listing::in_course(slug, syllabus.sources.get(slug)?, syllabus.files.get(slug)))
         });
         Catalogue { syllabus: Some(syllabus), own: own.collect::<Vec<_>>().leak(), ..Catalogue::default() }
     }
@@ -48,18 +48,18 @@ impl Catalogue {
     }
 
     /// Returns the catalogue as one of the course's lessons sees it.
-    pub(in crate::lesson) fn for_lesson(self, slug: &str) -> Self {
+    pub(crate) fn for_lesson(self, slug: &str) -> Self {
         Catalogue { file: self.syllabus.and_then(|syllabus| syllabus.files.get(slug)), ..self }
     }
 
     /// What a link or picture refers to, if the course knows it.
-    pub(in crate::lesson) fn destination(self, written: &str) -> Option<Destination> {
+    pub(crate) fn destination(self, written: &str) -> Option<Destination> {
         let own = self.file.and_then(|file| file.destinations.get(written)).cloned();
         own.or_else(|| self.address(written).map(|_| Destination::Picture(written.to_owned())))
     }
 
     /// The title of a lesson whose text has none.
-    pub(in crate::lesson) fn default_title(self, slug: &str) -> String {
+    pub(crate) fn default_title(self, slug: &str) -> String {
         self.file.map_or(slug, |file| &file.name).to_owned()
     }
 

@@ -1,6 +1,6 @@
 //! A lecturer's course, as the `paxoscope` command passes it to the page.
 
-use crate::protocol::script::LabStage;
+use protocol::script::LabStage;
 use serde::{Deserialize, Serialize};
 use std::collections::{BTreeMap, BTreeSet};
 
@@ -61,7 +61,7 @@ pub enum Destination {
 
 impl Syllabus {
     /// The source of one of the course's lectures.
-    pub(crate) fn lecture(&self, slug: &str) -> Option<&str> {
+    pub fn lecture(&self, slug: &str) -> Option<&str> {
         self.lectures
             .iter()
             .find(|(other, _)| other.eq_ignore_ascii_case(slug))

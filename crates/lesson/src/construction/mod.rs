@@ -8,17 +8,11 @@ mod script;
 
 pub use script::{Picture, Remark, Script, ScriptedRun};
 
-use super::bilingual::{Source, source};
+use super::bilingual::Source;
 use super::{Catalogue, Deck, decks};
 
 /// Named by their decks, from the easiest to the hardest.
-const SOURCES: [Source; 5] = [
-    source!("constructions", "javed"),
-    source!("constructions", "marshall"),
-    source!("constructions", "helwer"),
-    source!("constructions", "meling"),
-    source!("constructions", "krishnamurthy"),
-];
+const FILES: [&str; 5] = ["javed", "marshall", "helwer", "meling", "krishnamurthy"];
 
 #[derive(Debug)]
 pub struct Construction {
@@ -111,20 +105,14 @@ impl Repair {
 }
 
 impl Deck {
-    fn source(&self) -> &'static Source {
-        SOURCES.iter().find(|source| source.name == self.key).expect("every deck has a construction")
+    fn source(&self) -> Source {
+        Source::new("constructions", self.key)
     }
 
     /// The title of the deck's page, its construction and its lecture. It is the first line of the construction.
     pub fn name(&self) -> &'static str {
-        let source = self.source();
-        source
-            .translation()
-            .unwrap_or(source.english)
-            .lines()
-            .next()
-            .unwrap_or_default()
-            .trim_start_matches("# ")
+        let (english, translation) = self.source().texts_so_far();
+        translation.unwrap_or(english).lines().next().unwrap_or_default().trim_start_matches("# ")
     }
 }
 
@@ -138,14 +126,13 @@ impl Catalogue {
 impl Construction {
     /// The decks, in the order in which their constructions are offered.
     pub fn decks() -> impl Iterator<Item = &'static Deck> {
-        SOURCES.iter().filter_map(|source| decks().iter().find(|deck| deck.key == source.name))
+        FILES.iter().filter_map(|name| decks().iter().find(|deck| deck.key == *name))
     }
 
     /// Returns a deck's construction, in the current language if it has been translated.
     pub fn of(deck: &'static Deck) -> Self {
-        let source = deck.source();
-        Construction::parse(deck, source.english, source.translation())
-            .expect("the tests read every construction")
+        let (english, translation) = deck.source().texts_so_far();
+        Construction::parse(deck, english, translation).expect("the tests read every construction")
     }
 
     /// The index of a stage's last beat of some kind.

@@ -2,8 +2,8 @@
 
 use super::script::{Action, Picture, Script, Slide};
 use super::{Beat, BeatKind, Construction, ConstructionStage, PlainRule, Repair};
-use crate::lesson::Deck;
-use crate::lesson::bilingual::{Fence, Kind, Piece, translated};
+use crate::Deck;
+use crate::bilingual::{Fence, Kind, Piece, translated};
 
 /// Among a rule's keys, this word marks the line that causes the stage's problem.
 const FAULTY: &str = "faulty";

@@ -1,8 +1,8 @@
 //! Plays the script of a beat. It is written and checked as a lesson's.
 
-use crate::lesson::{parse_current, run};
-use crate::protocol::NodeId;
-use crate::sim::History;
+use crate::{parse_current, run};
+use protocol::NodeId;
+use sim::History;
 
 #[derive(Debug)]
 pub struct Script {
@@ -84,7 +84,7 @@ impl Script {
         // Part 0 is empty, so part `n` ends after `n` blocks.
         let parts: Vec<String> = self.blocks().map(|lines| format!("## …\n```run\n{lines}```\n")).collect();
         let source = format!("---\n{}---\n## …\n…\n{}", self.cluster, parts.concat());
-        let describe = |error: crate::lesson::LessonError| {
+        let describe = |error: crate::LessonError| {
             format!(
                 "{}: {}",
                 source.lines().nth(error.line.saturating_sub(1)).unwrap_or_default(),

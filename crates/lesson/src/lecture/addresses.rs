@@ -1,7 +1,7 @@
 //! The addresses by which a lecture's text refers to picture files, and their replacement.
 
 use super::pictures::media_type;
-use crate::lesson::SourceInfo;
+use crate::SourceInfo;
 use percent_encoding::percent_decode_str;
 use unicode_normalization::UnicodeNormalization;
 

@@ -1,17 +1,12 @@
 //! Parses an item's own text and questions, as those of a lesson.
 
 use super::{OwnQuestion, SourceLine};
-use crate::lesson::parsing::structure::{BlockKind, Fence, outline};
-use crate::lesson::{Catalogue, Item, LessonError};
+use crate::parsing::structure::{BlockKind, Fence, outline};
+use crate::{Catalogue, Item, LessonError};
 
 impl Catalogue {
     /// Parses a piece of a lecture. `slug` is the lecture's name in its course, by which its pictures are found.
-    pub(crate) fn parse_text(
-        mut self,
-        slug: &str,
-        text: &str,
-        line: SourceLine,
-    ) -> Result<Vec<Item>, LessonError> {
+    pub fn parse_text(mut self, slug: &str, text: &str, line: SourceLine) -> Result<Vec<Item>, LessonError> {
         if outline(text, 1)
             .iter()
             .any(|block| matches!(block.kind, BlockKind::Fence(Fence::Run | Fence::Task)))
@@ -25,7 +20,7 @@ impl Catalogue {
     }
 
     /// Parses a question and its conclusion. Unlike a lesson's, it needs no explanation and may have empty answers.
-    pub(crate) fn parse_question(self, slug: &str, written: &OwnQuestion) -> Result<Vec<Item>, LessonError> {
+    pub fn parse_question(self, slug: &str, written: &OwnQuestion) -> Result<Vec<Item>, LessonError> {
         let mut question = written.clone();
         question.choices.retain(|choice| !choice.text.is_empty());
         let right = question.choices.iter().filter(|choice| choice.is_right).count();

@@ -2,16 +2,16 @@
 
 use super::read::{fence_content, fence_words};
 use super::{Lecture, LectureItem, Located, SourceLine, is_lecture};
-use crate::lesson::editing::blocks;
-use crate::lesson::parsing::structure::{BlockKind, Extent};
-use crate::lesson::parsing::{front, yaml};
-use crate::lesson::source::Span;
-use crate::lesson::{LENGTH_MAX, LessonError};
-use crate::protocol::spelling::{Tolerance, suggestion};
-use crate::text::Terms;
+use crate::editing::blocks;
+use crate::parsing::structure::{BlockKind, Extent};
+use crate::parsing::{front, yaml};
+use crate::source::Span;
+use crate::{LENGTH_MAX, LessonError};
+use protocol::spelling::{Tolerance, suggestion};
+use text::Terms;
 
 /// For any other file, it warns only if the lecture's marker seems to be missing.
-pub(in crate::lesson) fn warnings(source: &str) -> Vec<LessonError> {
+pub(crate) fn warnings(source: &str) -> Vec<LessonError> {
     let is_marked = is_lecture(source);
     if source.len() > LENGTH_MAX || !is_marked && !source.contains("```show") {
         return Vec::new();

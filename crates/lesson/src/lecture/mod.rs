@@ -4,7 +4,7 @@
 //! they do not understand, so that the outline can change one item and write the file back without loss. `app::lecture`
 //! resolves the references and plays them.
 
-pub(crate) mod addresses;
+pub mod addresses;
 mod content;
 pub(super) mod lint;
 mod heading;
@@ -15,13 +15,13 @@ mod show;
 mod write;
 
 pub use passages::Passage;
-pub(crate) use passages::{Wording, passages, reworded};
+pub use passages::{Wording, passages, reworded};
 pub use read::is_lecture;
-pub(crate) use show::{Setting, Show, Subject};
+pub use show::{Setting, Show, Subject};
 
 use super::{LessonError, Place};
-use crate::protocol::spelling::{Tolerance, suggestion};
-use crate::text::{Arg, Terms};
+use protocol::spelling::{Tolerance, suggestion};
+use text::{Arg, Terms};
 
 /// The front-matter key that marks a lecture. Its value is the format's version.
 const VERSION_KEY: &str = "paxoscope-lecture";
@@ -29,7 +29,7 @@ const VERSION: &str = "1";
 const ITEMS_MAX: u32 = 100;
 
 #[derive(Clone, Debug, Default, PartialEq)]
-pub(crate) struct Lecture {
+pub struct Lecture {
     pub title: String,
     pub summary: String,
     /// The other lines of the front matter.
@@ -42,7 +42,7 @@ pub(crate) struct Lecture {
 }
 
 #[derive(Clone, Debug, Default, PartialEq)]
-pub(crate) struct LectureItem {
+pub struct LectureItem {
     pub line: SourceLine,
     pub title: String,
     /// `None` leaves the time to an estimate.
@@ -61,7 +61,7 @@ pub(crate) struct LectureItem {
 
 /// An `ask` block, which may be half written.
 #[derive(Clone, Debug, Default, PartialEq)]
-pub(crate) struct OwnQuestion {
+pub struct OwnQuestion {
     pub line: SourceLine,
     pub text: String,
     pub choices: Vec<OwnChoice>,
@@ -71,7 +71,7 @@ pub(crate) struct OwnQuestion {
 }
 
 #[derive(Clone, Debug, Default, PartialEq)]
-pub(crate) struct OwnChoice {
+pub struct OwnChoice {
     pub text: String,
     pub is_right: bool,
     pub consequence: String,
@@ -79,7 +79,7 @@ pub(crate) struct OwnChoice {
 
 /// The lecturer's own words for a passage of a lesson.
 #[derive(Clone, Debug, PartialEq)]
-pub(crate) struct Rewording {
+pub struct Rewording {
     /// The rest of the opening fence, such as `text 2 of part 3`.
     pub target: Located,
     pub text: String,
@@ -110,7 +110,7 @@ impl Rewording {
 
 /// The line on which something was read. It serves only errors, so all lines count as equal.
 #[derive(Clone, Copy, Debug, Default)]
-pub(crate) struct SourceLine(usize);
+pub struct SourceLine(usize);
 
 impl PartialEq for SourceLine {
     fn eq(&self, _: &Self) -> bool {
@@ -131,7 +131,7 @@ impl SourceLine {
 
 /// A piece of one line.
 #[derive(Clone, Debug, PartialEq)]
-pub(crate) struct Located {
+pub struct Located {
     pub text: String,
     pub line: SourceLine,
 }
@@ -145,7 +145,7 @@ impl From<String> for Located {
 impl Located {
     fn start(&self) -> String {
         const LENGTH_MAX: usize = 80;
-        crate::protocol::script::shortened(&self.text, LENGTH_MAX)
+        protocol::script::shortened(&self.text, LENGTH_MAX)
     }
 
     pub fn error(&self, key: &str) -> LessonError {

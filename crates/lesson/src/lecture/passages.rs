@@ -2,13 +2,13 @@
 //! reworded lesson still plays and still gets our corrections.
 
 use super::read::{fence_content, heading_text};
-use crate::lesson::editing::blocks;
-use crate::lesson::parsing::front;
-use crate::lesson::parsing::structure::{BlockKind, Extent, Fence};
-use crate::protocol::saturating_u32;
-use crate::text::say;
+use crate::editing::blocks;
+use crate::parsing::front;
+use crate::parsing::structure::{BlockKind, Extent, Fence};
+use protocol::saturating_u32;
 use std::fmt;
 use std::ops::Range;
+use text::say;
 
 #[derive(Clone, Copy, Debug, PartialEq, strum::EnumString, strum::IntoStaticStr)]
 #[strum(serialize_all = "lowercase", ascii_case_insensitive)]
@@ -51,7 +51,7 @@ impl fmt::Display for Passage {
 
 /// A passage in a lesson's source.
 #[derive(Clone, Debug, PartialEq)]
-pub(crate) struct Wording {
+pub struct Wording {
     pub part: usize,
     pub passage: Passage,
     /// The lesson's own words.
@@ -62,7 +62,7 @@ pub(crate) struct Wording {
 }
 
 /// Returns a lesson's passages in order.
-pub(crate) fn passages(source: &str) -> Vec<Wording> {
+pub fn passages(source: &str) -> Vec<Wording> {
     let source = front::normalize(source);
     let lines: Vec<&str> = source.lines().collect();
     let (_, extents) = blocks(&source);
@@ -133,7 +133,7 @@ fn words(kind: Kind, lines: &[&str]) -> String {
 }
 
 /// Returns a lesson's source with the replacements of its [`passages`].
-pub(crate) fn reworded(source: &str, wordings: &[Wording]) -> String {
+pub fn reworded(source: &str, wordings: &[Wording]) -> String {
     let mut lines: Vec<String> = front::normalize(source).lines().map(str::to_owned).collect();
     for wording in wordings.iter().rev() {
         let Some(text) = &wording.replacement else { continue };

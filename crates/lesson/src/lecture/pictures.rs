@@ -92,7 +92,7 @@ pub fn unbundle(mut text: &str) -> (String, Pictures) {
 }
 
 /// A picture in an item's text.
-pub(crate) struct Mention {
+pub struct Mention {
     pub address: String,
     /// The name of the file that it came from.
     pub title: String,
@@ -113,7 +113,7 @@ impl Mention {
     }
 }
 
-pub(crate) fn mentions(text: &str) -> Vec<Mention> {
+pub fn mentions(text: &str) -> Vec<Mention> {
     let mut found: Vec<Mention> = Vec::new();
     for (event, range) in Parser::new(text).into_offset_iter() {
         match (event, found.last_mut()) {

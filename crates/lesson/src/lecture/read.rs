@@ -4,12 +4,12 @@ use super::{
     ITEMS_MAX, Lecture, LectureItem, Located, OwnChoice, OwnQuestion, Rewording, SourceLine, VERSION,
     VERSION_KEY,
 };
-use crate::lesson::editing::blocks;
-use crate::lesson::parsing::structure::{BlockKind, Extent, Fence};
-use crate::lesson::parsing::{ask, front, yaml};
-use crate::lesson::source::Span;
-use crate::lesson::{LENGTH_MAX, LessonError};
-use crate::protocol::saturating_u32;
+use crate::editing::blocks;
+use crate::parsing::structure::{BlockKind, Extent, Fence};
+use crate::parsing::{ask, front, yaml};
+use crate::source::Span;
+use crate::{LENGTH_MAX, LessonError};
+use protocol::saturating_u32;
 
 const FIRST_LINE: SourceLine = SourceLine(1);
 
@@ -74,7 +74,7 @@ impl Lecture {
             title: value("title").unwrap_or_default(),
             summary: value("summary").unwrap_or_default(),
             other_keys,
-            terms: value("terms").and_then(|name| crate::text::Terms::named(&name.to_lowercase())),
+            terms: value("terms").and_then(|name| text::Terms::named(&name.to_lowercase())),
             ..Lecture::default()
         })
     }

@@ -1,14 +1,14 @@
 //! The `show` block, which says what an item puts on the stage.
 
 use super::Located;
-use crate::lesson::LessonError;
-use crate::lesson::source::Span;
+use crate::LessonError;
+use crate::source::Span;
 use strum::VariantNames as _;
 
 /// The key whose value is the item's address.
 #[derive(Clone, Copy, Debug, PartialEq, strum::EnumString, strum::IntoStaticStr, strum::VariantNames)]
 #[strum(serialize_all = "lowercase")]
-pub(crate) enum Subject {
+pub enum Subject {
     Lesson,
     Run,
     Sandbox,
@@ -24,7 +24,7 @@ pub(crate) enum Subject {
 
 #[derive(Clone, Copy, strum::IntoStaticStr, strum::VariantNames)]
 #[strum(serialize_all = "lowercase")]
-pub(crate) enum Setting {
+pub enum Setting {
     From,
     To,
     Pace,
@@ -36,7 +36,7 @@ pub(crate) enum Setting {
 
 /// The block's `key: value` lines, as written. A slide of text has none.
 #[derive(Clone, Debug, Default, PartialEq)]
-pub(crate) struct Show(pub(super) Vec<Located>);
+pub struct Show(pub(super) Vec<Located>);
 
 fn key_and_value(entry: &Located) -> (Located, Located) {
     let line = Span::within(&entry.text, 0..entry.text.len()).without_comment().text;

@@ -1,16 +1,16 @@
 //! Parses `ask` blocks, which ask the reader to predict a step.
 
 use super::draft::{self, Draft};
-use crate::lesson::Catalogue;
-use crate::lesson::playing::trial;
-use crate::lesson::source::Span;
-use crate::lesson::{Choice, Consequence, LessonError, Question};
-use crate::text::Notation;
+use crate::Catalogue;
+use crate::playing::trial;
+use crate::source::Span;
+use crate::{Choice, Consequence, LessonError, Question};
+use text::Notation;
 
 /// Parses an `ask` block: the question, then `- wrong`, `+ right` and `= explanation`. An unmarked line continues the
 /// previous one. A choice may end with the facts that make it correct, as in `{chosen = foo}`. It may be followed by `>
 /// text`, which describes the consequence if the choice were correct and may end with a [`trial`].
-pub(in crate::lesson) fn parse(
+pub(crate) fn parse(
     notation: &Notation<'_>,
     block: Span<'_>,
     catalogue: Catalogue,
@@ -29,13 +29,13 @@ pub(in crate::lesson) fn parse(
 }
 
 /// The lines of an `ask` block, by what they belong to.
-pub(in crate::lesson) struct Sections<'a> {
+pub(crate) struct Sections<'a> {
     pub question: Draft<'a>,
     pub choices: Vec<Answer<'a>>,
     pub explanation: Option<Draft<'a>>,
 }
 
-pub(in crate::lesson) fn split(block: Span<'_>) -> Sections<'_> {
+pub(crate) fn split(block: Span<'_>) -> Sections<'_> {
     let mut question = Draft::default();
     let mut choices: Vec<Answer<'_>> = Vec::new();
     let mut explanation: Option<Draft<'_>> = None;
@@ -128,7 +128,7 @@ fn choice(
 }
 
 /// A partly parsed choice.
-pub(in crate::lesson) struct Answer<'a> {
+pub(crate) struct Answer<'a> {
     pub is_right: bool,
     pub text: Draft<'a>,
     pub consequence: Draft<'a>,

@@ -3,8 +3,8 @@
 use super::link_comment;
 use super::mask::{covers, has_lesson_block};
 use super::structure::code_ranges;
-use crate::lesson::LessonError;
-use crate::lesson::source::Span;
+use crate::LessonError;
+use crate::source::Span;
 
 /// Each comment that contains code needs another parse. After so many, comments are removed from code too.
 const PARSES_MAX: usize = 50;
@@ -59,7 +59,7 @@ impl Syntax {
     }
 }
 
-pub(in crate::lesson) fn remove(body: Span<'_>, warnings: &mut Vec<LessonError>) -> String {
+pub(crate) fn remove(body: Span<'_>, warnings: &mut Vec<LessonError>) -> String {
     let source = body.text;
     let mut text = String::new();
     let mut end = 0;

@@ -1,14 +1,14 @@
 //! The text of a question or task, which may span several lines and end with facts in braces.
 
 use super::markdown;
-use crate::lesson::script::expect;
-use crate::lesson::source::{Place, Span};
-use crate::lesson::{Catalogue, Expectation, Inline, LessonError};
-use crate::text::Notation;
+use crate::script::expect;
+use crate::source::{Place, Span};
+use crate::{Catalogue, Expectation, Inline, LessonError};
+use text::Notation;
 
 /// Text that may span several lines.
 #[derive(Default)]
-pub(in crate::lesson) struct Draft<'a> {
+pub(crate) struct Draft<'a> {
     pub lines: Vec<Span<'a>>,
 }
 

@@ -3,34 +3,34 @@
 use super::markdown::{Findings, Piece};
 use super::structure::{Fence, fence_id};
 use super::{ask, comments, front, lint, markdown, task};
-use crate::lesson::math::typeset;
-use crate::lesson::playing::run;
-use crate::lesson::prose::MathStyle;
-use crate::lesson::references::survey;
-use crate::lesson::script::earlier::{is_election_claim, readings as earlier_readings};
-use crate::lesson::script::given::with_search_budget;
-use crate::lesson::script::line;
-use crate::lesson::source::Span;
-use crate::lesson::{Catalogue, Deck, Item, Lesson, LessonError, Part, figure, lecture, prose, run_stored};
-use crate::protocol::Setup;
-use crate::protocol::errata::Corrections;
-use crate::text::Label as _;
-use crate::text::Notation;
+use crate::math::typeset;
+use crate::playing::run;
+use crate::prose::MathStyle;
+use crate::references::survey;
+use crate::script::earlier::{is_election_claim, readings as earlier_readings};
+use crate::script::given::with_search_budget;
+use crate::script::line;
+use crate::source::Span;
+use crate::{Catalogue, Deck, Item, Lesson, LessonError, Part, figure, lecture, prose, run_stored};
+use protocol::Setup;
+use protocol::errata::Corrections;
 use std::rc::Rc;
+use text::Label as _;
+use text::Notation;
 
 /// The maximum size of a lesson, in bytes. Lecture notes are about a tenth of this, so a larger file was probably
 /// opened by mistake.
 pub const LENGTH_MAX: usize = 100_000;
 
 impl Catalogue {
-    /// [Parses a lesson](crate::lesson::parse) that may show this site's pictures.
+    /// [Parses a lesson](crate::parse) that may show this site's pictures.
     pub fn parse(self, slug: &str, source: &str) -> Result<Lesson, LessonError> {
         read_stored(slug, source, self.for_lesson(slug), &mut Vec::new())
     }
 }
 
 /// Parses a lesson under the current rules, even if it holds only under earlier ones.
-pub(crate) fn parse_current(slug: &str, source: &str) -> Result<Lesson, LessonError> {
+pub fn parse_current(slug: &str, source: &str) -> Result<Lesson, LessonError> {
     read(slug, source, Catalogue::default(), Setup::ranked, &mut Vec::new())
 }
 
@@ -69,7 +69,7 @@ pub fn is_lesson(text: &str) -> bool {
 }
 
 /// Whether a text that fails as a lesson is worth opening in the editor: it has front matter and a body, and is not too long.
-pub(crate) fn could_be_repaired(text: &str) -> bool {
+pub fn could_be_repaired(text: &str) -> bool {
     let rest = text.trim().strip_prefix("---");
     let has_body = |rest: &str| rest.split_once("\n---").is_none_or(|(_, body)| !body.is_empty());
     text.len() <= LENGTH_MAX && rest.is_some_and(has_body)

@@ -1,20 +1,20 @@
 //! Parses a lesson's front matter: its title, other metadata and cluster settings.
 
 use super::{comments, lint, structure, yaml};
-use crate::lesson::Beside;
-use crate::lesson::source::{Place, Span};
-use crate::lesson::{Deck, Lesson, LessonError, decks};
-use crate::protocol::spelling::{Tolerance, suggestion};
-use crate::protocol::synod::{BallotNotation, Config, Layout, Learning, ProposerConfig, Setting};
-use crate::protocol::{ConfigError, Map, Member, Setup, Value, is_letter, is_name};
-use crate::sim::TimingKey;
-use crate::text::Terms;
-use crate::text::has;
+use crate::Beside;
+use crate::source::{Place, Span};
+use crate::{Deck, Lesson, LessonError, decks};
+use protocol::spelling::{Tolerance, suggestion};
+use protocol::synod::{BallotNotation, Config, Layout, Learning, ProposerConfig, Setting};
+use protocol::{ConfigError, Map, Member, Setup, Value, is_letter, is_name};
+use sim::TimingKey;
 use std::cell::LazyCell;
 use std::collections::BTreeSet;
+use text::Terms;
+use text::has;
 
 /// A lesson's parsed front matter.
-pub(in crate::lesson) struct Front {
+pub(crate) struct Front {
     /// The key `title`, or else the first heading.
     pub title: Option<String>,
     pub deck: Option<&'static Deck>,
@@ -35,7 +35,7 @@ pub(in crate::lesson) struct Front {
 }
 
 /// A setting of the clock, as written. It names nodes, so it is read once the cluster is final.
-pub(in crate::lesson) struct TimingEntry {
+pub(crate) struct TimingEntry {
     pub key: TimingKey,
     pub value: String,
     pub place: Place,
@@ -68,7 +68,7 @@ const BESIDE: [(&str, Option<Beside>); 8] = [
 ];
 
 /// Removes a byte order mark, converts line endings to `\n`, and repairs the marks at the start of a line.
-pub(in crate::lesson) fn normalize(source: &str) -> String {
+pub(crate) fn normalize(source: &str) -> String {
     let source = source.trim_start_matches('\u{feff}').replace("\r\n", "\n").replace('\r', "\n");
     if !source.contains(['\u{a0}', '\u{2007}', '\u{202f}', '\u{3000}', '\u{200b}', '\u{feff}', '\t']) {
         return source;
@@ -85,7 +85,7 @@ pub(in crate::lesson) fn normalize(source: &str) -> String {
 }
 
 /// Parses the front matter: `key: value` lines between two `---` lines. A note without a script needs none.
-pub(in crate::lesson) fn parse(source: &str, warnings: &mut Vec<LessonError>) -> Result<Front, LessonError> {
+pub(crate) fn parse(source: &str, warnings: &mut Vec<LessonError>) -> Result<Front, LessonError> {
     let start = Span::within(source, 0..0);
     if source.trim().is_empty() {
         return Err(start.error("lesson-empty", &[]));

@@ -1,11 +1,11 @@
 //! Warns about text that is valid, but was probably meant in another way. Stored lessons may rely on its literal meaning.
 
 use super::yaml::NODE_LISTS;
-use crate::lesson::LessonError;
-use crate::lesson::source::Span;
-use crate::protocol::store::Operation;
-use crate::protocol::synod::Config;
-use crate::protocol::{Cluster, NodeId, Numbering, Setup, is_name};
+use crate::LessonError;
+use crate::source::Span;
+use protocol::store::Operation;
+use protocol::synod::Config;
+use protocol::{Cluster, NodeId, Numbering, Setup, is_name};
 
 /// Words that are valid names, but mean something else in a list of nodes.
 const NOT_NAMES: [&str; 11] =

@@ -6,22 +6,22 @@ mod footnotes;
 mod inline;
 mod nested;
 
-pub(in crate::lesson) use inline::is_safe;
+pub(crate) use inline::is_safe;
 
 use super::mask::{OPTIONS, mask, unmask};
 use super::structure::{Fence, language, split_id};
-use crate::lesson::Place;
-use crate::lesson::prose::{self, Block, Cell, Inline, MathStyle, Rank};
-use crate::lesson::source::Span;
-use crate::lesson::{Catalogue, LessonError, Reference};
-use crate::protocol::spelling::{Tolerance, suggestion};
+use crate::Place;
+use crate::prose::{self, Block, Cell, Inline, MathStyle, Rank};
+use crate::source::Span;
+use crate::{Catalogue, LessonError, Reference};
+use protocol::spelling::{Tolerance, suggestion};
 use pulldown_cmark::{Alignment, CodeBlockKind, Event, HeadingLevel, OffsetIter, Parser, Tag};
 use std::collections::BTreeMap;
 use std::ops::Range;
 
 /// What the parser finds besides the content.
 #[derive(Default)]
-pub(in crate::lesson) struct Findings {
+pub(crate) struct Findings {
     pub warnings: Vec<LessonError>,
     pub references: Vec<Reference>,
     /// Each formula's source and position.
@@ -47,7 +47,7 @@ impl Findings {
 }
 
 /// A top-level piece of a lesson.
-pub(in crate::lesson) enum Piece<'a> {
+pub(crate) enum Piece<'a> {
     /// The heading of a section.
     Heading(Span<'a>, String),
     Fence(Span<'a>, Fence),
@@ -58,7 +58,7 @@ pub(in crate::lesson) enum Piece<'a> {
 const DEPTH_MAX: usize = 8;
 
 /// Splits a lesson's body into pieces. The only error is a script or question inside a list or quotation.
-pub(in crate::lesson) fn parse<'a>(
+pub(crate) fn parse<'a>(
     body: Span<'a>,
     catalogue: Catalogue,
     found: &mut Findings,
@@ -98,7 +98,7 @@ pub(in crate::lesson) fn parse<'a>(
 }
 
 /// Parses one line of a question. Text such as `1. ballot` or `> 3` does not start a block here.
-pub(in crate::lesson) fn paragraph(text: Span<'_>, catalogue: Catalogue) -> Vec<Inline> {
+pub(crate) fn paragraph(text: Span<'_>, catalogue: Catalogue) -> Vec<Inline> {
     let masked = mask(text.text);
     match &Reader::new(text, &masked, catalogue, &mut Findings::default()).blocks(0)[..] {
         [Block::Paragraph(content)] if !text.text.starts_with('#') => content.clone(),
@@ -117,7 +117,7 @@ fn title_text(content: &[Inline]) -> String {
 }
 
 /// Splits the title of a part into text and formulas.
-pub(crate) fn title_content(title: &str) -> Vec<Inline> {
+pub fn title_content(title: &str) -> Vec<Inline> {
     let mut content = Vec::new();
     let mut end = 0;
     for (event, range) in Parser::new_ext(&mask(title), OPTIONS).into_offset_iter() {

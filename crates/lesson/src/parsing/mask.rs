@@ -5,11 +5,11 @@
 
 use super::html;
 use super::structure::{Fence, split_id};
-use crate::lesson::prose::MathStyle;
+use crate::prose::MathStyle;
 use pulldown_cmark::{Event, Options, Parser, Tag};
 use std::ops::Range;
 
-pub(in crate::lesson) const OPTIONS: Options = Options::ENABLE_TABLES
+pub(crate) const OPTIONS: Options = Options::ENABLE_TABLES
     .union(Options::ENABLE_FOOTNOTES)
     .union(Options::ENABLE_MATH)
     .union(Options::ENABLE_STRIKETHROUGH)
@@ -22,7 +22,7 @@ const NEWLINE: &str = "\u{2}";
 /// The start of an autolink that hides other syntax.
 pub(super) const HIDDEN: &str = "<px:";
 
-pub(in crate::lesson) fn mask(source: &str) -> String {
+pub(crate) fn mask(source: &str) -> String {
     let mut text = if source.contains('$') { mask_dollars(source) } else { source.to_owned() };
     if !source.contains(['<', '\\']) {
         return text;

@@ -4,14 +4,14 @@ use super::file::split_heading;
 use super::markdown::{self, Findings, Piece};
 use super::structure::{Fence, fence_id};
 use super::{comments, front, task};
-use crate::lesson::script::line;
-use crate::lesson::source::Span;
-use crate::lesson::{Catalogue, Condition, LessonError, Line, Order};
-use crate::text::Notation;
+use crate::script::line;
+use crate::source::Span;
+use crate::{Catalogue, Condition, LessonError, Line, Order};
 use std::collections::BTreeMap;
+use text::Notation;
 
 #[derive(Default)]
-pub(in crate::lesson) struct Outline {
+pub(crate) struct Outline {
     /// The titles of the parts.
     pub parts: Vec<String>,
     /// The blocks of prose, each with the index of its part. The introduction has none.
@@ -24,7 +24,7 @@ pub(in crate::lesson) struct Outline {
     pub graded_ids: Vec<Option<String>>,
 }
 
-pub(in crate::lesson) fn parse(source: &str, lesson_title: &str) -> Result<Outline, LessonError> {
+pub(crate) fn parse(source: &str, lesson_title: &str) -> Result<Outline, LessonError> {
     let source = front::normalize(source);
     let warnings = &mut Vec::new();
     let front = front::parse(&source, warnings)?;

@@ -2,14 +2,14 @@
 
 use super::html;
 use super::mask::{HIDDEN, OPTIONS, formula, mask, unmask};
-use crate::lesson::source::Span;
+use crate::source::Span;
 use pulldown_cmark::{CodeBlockKind, Event, HeadingLevel, Parser, Tag, TagEnd};
 use std::ops::{Range, RangeInclusive};
 
 /// The fenced blocks that have a meaning in a lesson.
 #[derive(Clone, Copy, PartialEq, Eq, strum::EnumString, strum::VariantNames)]
 #[strum(serialize_all = "lowercase", ascii_case_insensitive)]
-pub(in crate::lesson) enum Fence {
+pub(crate) enum Fence {
     Run,
     Ask,
     Task,
@@ -18,14 +18,14 @@ pub(in crate::lesson) enum Fence {
 }
 
 /// A top-level block of Markdown.
-pub(in crate::lesson) struct Extent {
+pub(crate) struct Extent {
     /// Its lines, from 1.
     pub lines: RangeInclusive<usize>,
     pub kind: BlockKind,
 }
 
 #[derive(Clone, Copy, PartialEq, Eq)]
-pub(in crate::lesson) enum BlockKind {
+pub(crate) enum BlockKind {
     /// A heading that starts a part.
     Heading,
     Fence(Fence),
@@ -33,7 +33,7 @@ pub(in crate::lesson) enum BlockKind {
 }
 
 /// Returns the lines and kind of each top-level block of a body that starts at `first_line`.
-pub(in crate::lesson) fn outline(body: &str, first_line: usize) -> Vec<Extent> {
+pub(crate) fn outline(body: &str, first_line: usize) -> Vec<Extent> {
     let breaks: Vec<usize> = body.match_indices('\n').map(|(at, _)| at).collect();
     let line_of = |offset: usize| first_line + breaks.partition_point(|at| *at < offset);
     let mut blocks = Vec::new();
@@ -55,12 +55,12 @@ pub(in crate::lesson) fn outline(body: &str, first_line: usize) -> Vec<Extent> {
 }
 
 /// The first word after a code block's opening fence.
-pub(in crate::lesson) fn language<'a>(kind: &'a CodeBlockKind<'_>) -> &'a str {
+pub(crate) fn language<'a>(kind: &'a CodeBlockKind<'_>) -> &'a str {
     let info = if let CodeBlockKind::Fenced(info) = kind { info } else { "" };
     info.split(|c: char| !c.is_alphanumeric()).find(|word| !word.is_empty()).unwrap_or_default()
 }
 
-pub(in crate::lesson) fn has_script(body: &str) -> bool {
+pub(crate) fn has_script(body: &str) -> bool {
     outline(body, 1).iter().any(|block| block.kind == BlockKind::Fence(Fence::Run))
 }
 

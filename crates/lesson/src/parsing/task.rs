@@ -1,13 +1,13 @@
 //! Parses `task` blocks, which set the reader a goal.
 
 use super::draft::{self, Draft};
-use crate::lesson::Catalogue;
-use crate::lesson::script::pattern;
-use crate::lesson::source::Span;
-use crate::lesson::{DeadEnd, LessonError, Task};
-use crate::sim::{Ban, MoveKind, Restrictions};
-use crate::text::Notation;
+use crate::Catalogue;
+use crate::script::pattern;
+use crate::source::Span;
+use crate::{DeadEnd, LessonError, Task};
+use sim::{Ban, MoveKind, Restrictions};
 use strum::VariantNames;
+use text::Notation;
 
 /// The kinds of entry in a task, named by the word that starts their first line.
 #[derive(Clone, Copy, PartialEq, Eq, strum::EnumString)]
@@ -83,7 +83,7 @@ pub(super) fn parse(
 
 impl Task {
     /// Parses a task that has only a goal and restrictions.
-    pub(crate) fn bare(notation: &Notation<'_>, goal: &str, forbidden: &str) -> Result<Task, LessonError> {
+    pub fn bare(notation: &Notation<'_>, goal: &str, forbidden: &str) -> Result<Task, LessonError> {
         Ok(Task {
             goal: draft::facts(notation, Span::within(goal, 0..goal.len()))?,
             restrictions: restrictions(notation, Span::within(forbidden, 0..forbidden.len()))?,

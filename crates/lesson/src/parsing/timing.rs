@@ -1,13 +1,13 @@
 //! The timing in a lesson's front matter.
 
 use super::front::TimingEntry;
-use crate::lesson::script::clock::invalid;
-use crate::lesson::script::command::Command;
-use crate::lesson::script::line::{Line, Order};
-use crate::lesson::source::Span;
-use crate::lesson::{Item, LessonError, Part};
-use crate::protocol::Setup;
-use crate::sim::{ClockEvent, Event, Timing};
+use crate::script::clock::invalid;
+use crate::script::command::Command;
+use crate::script::line::{Line, Order};
+use crate::source::Span;
+use crate::{Item, LessonError, Part};
+use protocol::Setup;
+use sim::{ClockEvent, Event, Timing};
 use std::rc::Rc;
 
 /// Makes a lesson begin with the timing of its front matter. Time starts in the `given` state, if there is one.
@@ -16,7 +16,7 @@ pub(super) fn start_clock(
     setup: &Setup,
     entries: &[TimingEntry],
 ) -> Result<(), LessonError> {
-    crate::lesson::script::timeline::connect(parts);
+    crate::script::timeline::connect(parts);
     let Some(first) = entries.first() else { return Ok(()) };
     let mut timing = Timing::plain(setup);
     for TimingEntry { key, value, place } in entries {

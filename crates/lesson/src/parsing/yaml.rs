@@ -5,9 +5,9 @@
 //! `*this*` and `[that]` are not YAML syntax.
 
 use super::yaml_tree::{Entry, Node, mapping};
-use crate::lesson::LessonError;
-use crate::lesson::source::{Place, Span};
-use crate::protocol::is_name;
+use crate::LessonError;
+use crate::source::{Place, Span};
+use protocol::is_name;
 
 const FREE_TEXT: [&str; 3] = ["title", "summary", "chapter"];
 /// Lists whose items contain the author's own values.
@@ -17,7 +17,7 @@ pub(super) const NODE_LISTS: [&str; 3] = ["proposers", "servers", "participants"
 const NAME_LISTS: [&str; 2] = ["acceptors", "learners"];
 
 #[derive(Clone)]
-pub(in crate::lesson) struct Pair {
+pub(crate) struct Pair {
     /// The key in lower case, with hyphens between words.
     pub key: String,
     pub key_place: Place,
@@ -30,7 +30,7 @@ pub(in crate::lesson) struct Pair {
 }
 
 /// Returns the entries that have a value, and the offset at which the body starts. That is 0 without front matter.
-pub(in crate::lesson) fn read(source: &str) -> Result<(Vec<Pair>, usize), LessonError> {
+pub(crate) fn read(source: &str) -> Result<(Vec<Pair>, usize), LessonError> {
     let whole = Span::within(source, 0..source.len());
     let mut rest = whole.lines().skip_while(|line| line.text.trim().is_empty());
     let is_delimiter = |line: &Span<'_>| ["---", "...", "+++"].contains(&line.without_comment().text.trim());
@@ -296,7 +296,7 @@ fn separated(lines: &[Span<'_>], first: &str) -> Vec<String> {
 }
 
 /// Quotes a value if necessary, so that it is read back unchanged.
-pub(in crate::lesson) fn quoted(value: &str) -> String {
+pub(crate) fn quoted(value: &str) -> String {
     if value.starts_with(['"', '\'']) || value.contains(" #") {
         serde_json::json!(value).to_string()
     } else {

@@ -1,6 +1,6 @@
 //! YAML as a tree. Unlike the library's own, it keeps each key's position and each scalar's spelling, so `1.10` stays `1.10`.
 
-use crate::lesson::source::Place;
+use crate::source::Place;
 use std::collections::BTreeMap;
 use std::str::Chars;
 use yaml_rust2::parser::{Event, Parser};

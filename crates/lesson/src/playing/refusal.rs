@@ -1,16 +1,11 @@
 //! Explains why a step of a script is not enabled.
 
-use crate::protocol::{Act, Grant, Node, NodeId, Phase, Role, Setup, Timer};
-use crate::sim::{Event, NotEnabled, World};
-use crate::text::Label as _;
-use crate::text::{Notation, say, state_word};
+use protocol::{Act, Grant, Node, NodeId, Phase, Role, Setup, Timer};
+use sim::{Event, NotEnabled, World};
+use text::Label as _;
+use text::{Notation, say, state_word};
 
-pub(in crate::lesson) fn explain(
-    notation: &Notation<'_>,
-    world: &World,
-    event: &Event,
-    why: NotEnabled,
-) -> String {
+pub(crate) fn explain(notation: &Notation<'_>, world: &World, event: &Event, why: NotEnabled) -> String {
     match (event, why) {
         (Event::Act(node, act), NotEnabled::ActNotAllowed) => failed_condition(notation, world, *node, *act),
         _ => why.label(),

@@ -6,16 +6,16 @@
 
 use super::verdict::{LineId, decided_at, judge, undecided_answers};
 use super::{refusal, tasks, trial, vacuous};
-use crate::lesson::script::expect::Evidence;
-use crate::lesson::script::given::with_search_budget;
-use crate::lesson::script::line::Order;
-use crate::lesson::script::nearest;
-use crate::lesson::source::Place;
-use crate::lesson::{Command, Expectation, Item, Lesson, LessonError, Line, Tried, Verdict};
-use crate::protocol::Setup;
-use crate::sim::{BallotLog, ClockEvent, Event, History, NotEnabled, SharedBallot, ShortLease, Step, World};
-use crate::text::{Notation, say};
+use crate::script::expect::Evidence;
+use crate::script::given::with_search_budget;
+use crate::script::line::Order;
+use crate::script::nearest;
+use crate::source::Place;
+use crate::{Command, Expectation, Item, Lesson, LessonError, Line, Tried, Verdict};
+use protocol::Setup;
+use sim::{BallotLog, ClockEvent, Event, History, NotEnabled, SharedBallot, ShortLease, Step, World};
 use std::rc::Rc;
+use text::{Notation, say};
 
 /// The maximum number of steps in a lesson.
 const EVENTS_MAX: u32 = 200_000;
@@ -46,7 +46,7 @@ impl LessonRun {
     }
 
     /// Returns the first stop at which an item is visible.
-    pub(crate) fn stop_showing(&self, part: usize, item: usize) -> Option<usize> {
+    pub fn stop_showing(&self, part: usize, item: usize) -> Option<usize> {
         self.stops.iter().position(|stop| stop.part == part && stop.items > item)
     }
 
@@ -86,7 +86,7 @@ pub fn run(lesson: &Lesson) -> Result<LessonRun, LessonError> {
 }
 
 /// Like [`run()`], but an expectation or request that format version 1 did not check is only a warning, so stored lessons still open.
-pub(crate) fn run_stored(lesson: &Lesson) -> Result<(LessonRun, Option<LessonError>), LessonError> {
+pub fn run_stored(lesson: &Lesson) -> Result<(LessonRun, Option<LessonError>), LessonError> {
     let items = lesson.parts.iter().flat_map(|part| &part.items);
     let lines = items.flat_map(Item::lines);
     let was_unchecked =
@@ -109,7 +109,7 @@ pub fn examine(lesson: &Lesson) -> (LessonRun, Vec<LessonError>) {
 }
 
 /// Plays a lesson, and returns the lines that pass but probably do not mean what the author intended.
-pub(in crate::lesson) fn warnings(lesson: &Lesson) -> Vec<LessonError> {
+pub(crate) fn warnings(lesson: &Lesson) -> Vec<LessonError> {
     with_search_budget(|| play(lesson)).warnings
 }
 

@@ -1,11 +1,11 @@
 //! Checks that each task of a lesson is solved by the script that follows it.
 
-use crate::lesson::script::expect::Evidence;
-use crate::lesson::task::{Ending, Task, solution};
-use crate::lesson::{Lesson, LessonError, LessonRun};
-use crate::sim::{Event, World};
-use crate::text::Notation;
+use crate::script::expect::Evidence;
+use crate::task::{Ending, Task, solution};
+use crate::{Lesson, LessonError, LessonRun};
+use sim::{Event, World};
 use std::rc::Rc;
+use text::Notation;
 
 /// Returns a failure for each task that has no valid solution. The lesson has been played to its end.
 pub(super) fn check(lesson: &Lesson, run: &LessonRun) -> Vec<LessonError> {

@@ -3,14 +3,14 @@
 //! A trial replays the lesson's events with a rule or setting changed so that the answer would be right. The run must
 //! reach the outcome that the author claims, and the page links to it.
 
-use crate::lesson::script::expect::{self, Evidence};
-use crate::lesson::source::{Place, Span};
-use crate::lesson::{Expectation, Item, Lesson, LessonError, LessonRun};
-use crate::protocol::Setup;
-use crate::sim::transpose;
-use crate::sim::{Event, History};
-use crate::text::{Notation, Terms};
+use crate::script::expect::{self, Evidence};
+use crate::source::{Place, Span};
+use crate::{Expectation, Item, Lesson, LessonError, LessonRun};
+use protocol::Setup;
+use sim::transpose;
+use sim::{Event, History};
 use std::rc::Rc;
+use text::{Notation, Terms};
 
 /// A counterfactual run as its author specifies it, such as `{promises: none; chosen = foo, bar}`.
 #[derive(Clone, Debug, PartialEq, Eq)]
@@ -43,7 +43,7 @@ pub struct Tried {
 }
 
 /// Parses the text in braces: settings in front-matter syntax, followed by the expected facts.
-pub(in crate::lesson) fn parse(notation: &Notation<'_>, text: Span<'_>) -> Result<Trial, LessonError> {
+pub(crate) fn parse(notation: &Notation<'_>, text: Span<'_>) -> Result<Trial, LessonError> {
     let mut setup = notation.setup.clone();
     let cluster = setup.cluster();
     let mut keys: Vec<&str> =
@@ -91,7 +91,7 @@ pub(in crate::lesson) fn parse(notation: &Notation<'_>, text: Span<'_>) -> Resul
 }
 
 /// Plays the trials of a lesson that has already been played. Returns the successful trials and the failures.
-pub(in crate::lesson) fn play(lesson: &Lesson, run: &LessonRun) -> (Vec<Tried>, Vec<LessonError>) {
+pub(crate) fn play(lesson: &Lesson, run: &LessonRun) -> (Vec<Tried>, Vec<LessonError>) {
     let history = run.history(lesson).expect("the lesson has just been played");
     let mut tried = Vec::new();
     let mut failures = Vec::new();

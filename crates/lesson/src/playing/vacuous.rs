@@ -1,17 +1,17 @@
 //! Finds expectations that cannot fail: `no` with a message that is never sent, and `cannot` with an event that does not exist.
 
-use crate::lesson::script::expect::Condition;
-use crate::lesson::script::line::Order;
-use crate::lesson::script::names::normalized;
-use crate::lesson::script::pattern::Pattern;
-use crate::lesson::source::Place;
-use crate::lesson::{Command, Expectation, Item, Lesson, LessonError, LessonRun};
-use crate::protocol::{Act, MessageKind, Role, Setup, Value};
-use crate::sim::{Event, NotEnabled, Packet, World};
-use crate::text::{Notation, in_english};
+use crate::script::expect::Condition;
+use crate::script::line::Order;
+use crate::script::names::normalized;
+use crate::script::pattern::Pattern;
+use crate::source::Place;
+use crate::{Command, Expectation, Item, Lesson, LessonError, LessonRun};
+use protocol::{Act, MessageKind, Role, Setup, Value};
+use sim::{Event, NotEnabled, Packet, World};
 use std::cell::LazyCell;
 use std::collections::BTreeSet;
 use std::rc::Rc;
+use text::{Notation, in_english};
 
 /// Returns a failure for each such expectation.
 pub(super) fn check(lesson: &Lesson, run: &LessonRun) -> Vec<LessonError> {
@@ -60,7 +60,7 @@ fn expectations(item: &Item) -> Vec<&Expectation> {
 /// Returns the facts after `possible` or `impossible`, or else the expectation itself.
 fn facts(expectation: &Expectation) -> &[Expectation] {
     match &expectation.condition {
-        Condition::Claim(crate::lesson::Claim::Possible(facts, _)) => facts,
+        Condition::Claim(crate::Claim::Possible(facts, _)) => facts,
         _ => std::slice::from_ref(expectation),
     }
 }
@@ -200,7 +200,7 @@ impl Traffic {
 #[cfg(test)]
 mod tests {
     use super::*;
-    use crate::lesson::{library, run};
+    use crate::{library, run};
 
     #[test]
     fn every_step_and_timer_that_a_lesson_enables_exists() {

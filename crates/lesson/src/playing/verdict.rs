@@ -1,10 +1,10 @@
 //! Decides a question by checking each answer's facts against the lesson's run. Exactly one answer must hold.
 
-use crate::lesson::script::expect::Evidence;
-use crate::lesson::script::line::Order;
-use crate::lesson::{Choice, Item, LessonError, Question};
-use crate::protocol::saturating_u32;
-use crate::text::Arg;
+use crate::script::expect::Evidence;
+use crate::script::line::Order;
+use crate::{Choice, Item, LessonError, Question};
+use protocol::saturating_u32;
+use text::Arg;
 
 /// The answer to a question that the simulator found to be correct.
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
@@ -20,11 +20,11 @@ pub struct Verdict {
 }
 
 /// The position of a script line in a part: the index of its item, and its index within that item.
-pub(in crate::lesson) type LineId = (usize, usize);
+pub(crate) type LineId = (usize, usize);
 
 /// Returns the line at which a question is decided: the `answer` line, or else the first line with a step. Only lines
 /// before the next computed question count.
-pub(in crate::lesson) fn decided_at(items: &[Item], question: usize) -> Option<LineId> {
+pub(crate) fn decided_at(items: &[Item], question: usize) -> Option<LineId> {
     let asks = |item: &Item| matches!(item, Item::Ask(question) if question.is_computed());
     let script = items.iter().enumerate().skip(question + 1).take_while(|(_, item)| !asks(item));
     let lines = script.flat_map(|(at, item)| match item {
@@ -40,7 +40,7 @@ pub(in crate::lesson) fn decided_at(items: &[Item], question: usize) -> Option<L
 }
 
 /// Returns the answer whose facts hold. Exactly one must hold, and no other answer may be marked as correct.
-pub(in crate::lesson) fn judge(question: &Question, evidence: &Evidence<'_>) -> Result<usize, LessonError> {
+pub(crate) fn judge(question: &Question, evidence: &Evidence<'_>) -> Result<usize, LessonError> {
     let first_failure = |choice: &Choice| choice.facts.iter().find_map(|fact| fact.check(evidence).err());
     let found: Vec<(usize, Option<LessonError>)> = question
         .choices

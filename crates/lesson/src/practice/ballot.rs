@@ -3,8 +3,8 @@
 use super::counterexample::extended;
 use super::questions::ExerciseBuilder;
 use super::{Exercise, PracticeRole, exercise};
-use crate::protocol::{Act, Ballot, MessageKind, NodeId, Phase};
-use crate::sim::{Event, History, Knowledge, MsgId};
+use protocol::{Act, Ballot, MessageKind, NodeId, Phase};
+use sim::{Event, History, Knowledge, MsgId};
 use std::rc::Rc;
 
 pub struct BlindBallot {

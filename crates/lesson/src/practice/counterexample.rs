@@ -1,9 +1,9 @@
 //! Simulates a mistake and searches for a counterexample that it enables.
 
-use crate::check::{Bounds, Finder, Goal, Outcome, Property, Spent};
-use crate::protocol::Setup;
-use crate::sim::transpose;
-use crate::sim::{Event, History};
+use check::{Bounds, Finder, Goal, Outcome, Property, Spent};
+use protocol::Setup;
+use sim::transpose;
+use sim::{Event, History};
 use std::rc::Rc;
 
 pub(super) const DISAGREEMENT: Goal = Goal::Breaks(Property::Agreement);

@@ -11,8 +11,8 @@ mod situation;
 
 pub use ballot::BlindBallot;
 
-use crate::protocol::NodeId;
-use crate::sim::{History, SeededRng};
+use protocol::NodeId;
+use sim::{History, SeededRng};
 use situation::Case;
 
 /// The node that the student plays.

@@ -4,11 +4,11 @@
 use super::counterexample::{DISAGREEMENT, extended, find, mistake};
 use super::situation::{Case, Situation};
 use super::{Exercise, Judgement, PracticeAnswer};
-use crate::check::Goal;
-use crate::check::possible::possible_runs;
-use crate::protocol::{Act, FieldValue, MessageKind, NodeId, NodeSet, Role, Set, Value};
-use crate::sim::{Event, History, Knowledge, LocalHistory, MsgId, SeededRng};
-use crate::text::{Notation, Terms, say};
+use check::Goal;
+use check::possible::possible_runs;
+use protocol::{Act, FieldValue, MessageKind, NodeId, NodeSet, Role, Set, Value};
+use sim::{Event, History, Knowledge, LocalHistory, MsgId, SeededRng};
+use text::{Notation, Terms, say};
 
 pub(super) fn ask(
     case: Case,

@@ -1,8 +1,8 @@
 //! Random runs of correct Paxos, played ballot by ballot. Each ballot has its own proposer.
 
-use crate::protocol::synod::{Config, ProposerConfig};
-use crate::protocol::{Act, MessageKind, NodeId, Numbering, Setup, Value};
-use crate::sim::{Event, History, MsgId, SeededRng};
+use protocol::synod::{Config, ProposerConfig};
+use protocol::{Act, MessageKind, NodeId, Numbering, Setup, Value};
+use sim::{Event, History, MsgId, SeededRng};
 
 /// The kind of situation that an exercise tests.
 #[derive(Clone, Copy, PartialEq, Eq)]

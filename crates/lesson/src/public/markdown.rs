@@ -1,6 +1,6 @@
 //! Finds the parts of a body with the Markdown parser, and edits them without changing the numbers of the lines.
 
-use crate::lesson::parsing::mask::{OPTIONS, mask};
+use crate::parsing::mask::{OPTIONS, mask};
 use pulldown_cmark::{CodeBlockKind, Event, Options, Parser, Tag};
 use regex_lite::{Captures, Regex};
 use std::ops::Range;

@@ -12,9 +12,9 @@ use super::parsing::structure::{Fence, language};
 use super::parsing::{comments, front, yaml};
 use super::script::line;
 use super::source::Span;
-use crate::text::Notation;
 use markdown::{Edit, edited, without};
 use pulldown_cmark::{Event, Parser, Tag, TagEnd};
+use text::Notation;
 
 /// Whether a copy has the speaker notes, and a lecture's notes for preparation. No copy has comments.
 #[derive(Clone, Copy, Debug, Default, PartialEq, Eq)]

@@ -3,9 +3,9 @@
 
 use super::names::{means_none, normalized};
 use super::synonyms;
-use crate::protocol::{Ballot, Content, Fact, Message, MessageKind, Value};
-use crate::sim::Packet;
-use crate::text::{Notation, Terms};
+use protocol::{Ballot, Content, Fact, Message, MessageKind, Value};
+use sim::Packet;
+use text::{Notation, Terms};
 
 const SEPARATORS: &str = "()[]{}<>⟨⟩,;\"'`“”‘’·";
 const BALLOT_NAMES: [&str; 7] = ["n", "b", "ballot", "round", "rnd", "term", "number"];
@@ -13,7 +13,7 @@ const SLOT_NAMES: [&str; 4] = ["s", "i", "slot", "index"];
 
 /// The arguments of a written message.
 #[derive(Default, PartialEq)]
-pub(in crate::lesson) struct Arguments {
+pub(crate) struct Arguments {
     /// The ballot if it has a name, and then the other arguments in their order.
     words: Vec<String>,
     slot: Option<u32>,

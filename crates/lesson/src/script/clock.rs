@@ -1,15 +1,15 @@
 //! The commands `wait` and `set`. `timeline.rs` has the command `at`.
 
-use crate::lesson::LessonError;
-use crate::lesson::source::Span;
-use crate::sim::{
+use crate::LessonError;
+use crate::source::Span;
+use sim::{
     ClockEvent, Cutoff, Event, IN_FLIGHT_MAX, Step, TIMED_STEPS_MAX, Time, Timing, TimingError, Waiting,
     World,
 };
-use crate::text::{Notation, say};
 use std::fmt::Debug;
 use std::ops::RangeInclusive;
 use std::rc::Rc;
+use text::{Notation, say};
 
 /// A command that concerns the clock.
 #[derive(Clone, Debug, PartialEq, Eq)]
@@ -77,7 +77,7 @@ impl Until {
     }
 }
 
-pub(in crate::lesson) fn invalid(place: Span<'_>, error: &TimingError) -> LessonError {
+pub(crate) fn invalid(place: Span<'_>, error: &TimingError) -> LessonError {
     place.error(error.key(), &[("text", error.text.as_str().into())])
 }
 

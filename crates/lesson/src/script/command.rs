@@ -3,11 +3,11 @@
 use super::local_step::{self, About};
 use super::pattern::{self, Pattern};
 use super::synonyms;
-use crate::lesson::source::Span;
-use crate::protocol::saturating_u32;
-use crate::protocol::{Act, MessageKind, NodeId, NodeSet, Timer, Value};
-use crate::sim::{Event, MsgId, Packet, World};
-use crate::text::{Notation, say};
+use crate::source::Span;
+use protocol::saturating_u32;
+use protocol::{Act, MessageKind, NodeId, NodeSet, Timer, Value};
+use sim::{Event, MsgId, Packet, World};
+use text::{Notation, say};
 
 /// The most deliveries of `deliver all until quiet`.
 const QUIET_MAX: u32 = 5_000;
@@ -59,10 +59,10 @@ pub enum Command {
 /// A command with its time. See `timeline.rs`.
 #[derive(Clone, Debug, PartialEq, Eq)]
 pub struct Appointment {
-    pub(super) time: crate::sim::Time,
+    pub(super) time: sim::Time,
     pub(super) command: Command,
     /// The timeline's later lines, each with its time if it has one.
-    pub(super) later: rpds::List<(Option<crate::sim::Time>, Command)>,
+    pub(super) later: rpds::List<(Option<sim::Time>, Command)>,
     /// Whether each line holds back all the messages that it matches, as in an earlier release. See `earlier.rs`.
     pub(super) holds_every_match: bool,
 }
@@ -91,12 +91,12 @@ impl Verb {
         ("release", Verb::Release),
     ];
 
-    pub(in crate::lesson) fn named(name: &str) -> Option<Self> {
+    pub(crate) fn named(name: &str) -> Option<Self> {
         Verb::KEYS.into_iter().find(|(key, _)| *key == name).map(|(_, verb)| verb)
     }
 
     /// The verb's keyword in scripts.
-    pub(in crate::lesson) fn key(self) -> &'static str {
+    pub(crate) fn key(self) -> &'static str {
         Verb::KEYS.into_iter().find(|(_, verb)| *verb == self).map_or("", |(key, _)| key)
     }
 
@@ -119,11 +119,7 @@ impl Verb {
 
 impl Command {
     /// Resolves the command to its events in this state, or explains why there are none.
-    pub(in crate::lesson) fn events(
-        &self,
-        notation: &Notation<'_>,
-        world: &World,
-    ) -> Result<Vec<Event>, String> {
+    pub(crate) fn events(&self, notation: &Notation<'_>, world: &World) -> Result<Vec<Event>, String> {
         let events = self.bare_events(notation, world)?;
         Ok(match (self, world.time()) {
             (Command::Clock(_) | Command::At(_) | Command::UnderFirstClock(_), _) | (_, None) => events,
@@ -132,7 +128,7 @@ impl Command {
     }
 
     /// Returns the text of a retry that repeats no request. It runs nonetheless, so that stored lessons still open.
-    pub(in crate::lesson) fn unmatched_retry(&self, world: &World) -> Option<&str> {
+    pub(crate) fn unmatched_retry(&self, world: &World) -> Option<&str> {
         match self {
             Command::Retry(node, value) => {
                 Some(value.as_str()).filter(|text| world.retried_request(*node, text).is_none())
@@ -186,7 +182,7 @@ impl Command {
     }
 
     /// Whether the command's drops only take copies out of broadcasts.
-    pub(in crate::lesson) fn names_receivers(&self) -> bool {
+    pub(crate) fn names_receivers(&self) -> bool {
         matches!(self, Command::Multicast(..) | Command::Act(..))
     }
 
@@ -296,7 +292,7 @@ fn sending_only(
     let Ok((_, step)) = world.step(&event) else { return Ok(event) };
     match step.sent.iter().chain(&step.lost).find(|packet| packet.message.kind() == kind) {
         Some(packet) if !is_described(notation, packet, kind, text) => {
-            let message = crate::text::in_english(|| notation.message(&packet.message));
+            let message = text::in_english(|| notation.message(&packet.message));
             Err(say("lesson-sends-another", &[("message", message.into())]))
         }
         _ => Ok(event),
@@ -305,11 +301,11 @@ fn sending_only(
 
 fn is_described(notation: &Notation<'_>, packet: &Packet, kind: MessageKind, text: &Value) -> bool {
     let arguments = super::arguments::Arguments::parse(notation, kind, text.as_str());
-    packet.message.kind() == kind && crate::text::in_english(|| arguments.describe(notation, packet))
+    packet.message.kind() == kind && text::in_english(|| arguments.describe(notation, packet))
 }
 
 /// Lists the messages in flight in script syntax.
-pub(in crate::lesson) fn in_flight(notation: &Notation<'_>, world: &World) -> String {
+pub(crate) fn in_flight(notation: &Notation<'_>, world: &World) -> String {
     const SHOWN_MAX: usize = 12;
     let shown = world.in_flight().iter().take(SHOWN_MAX);
     let list: Vec<String> = shown.map(|packet| pattern::describe(notation, world, packet)).collect();

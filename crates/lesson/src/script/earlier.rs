@@ -5,9 +5,9 @@ use super::command::{Appointment, Command};
 use super::expect::claim::facts::expects_to_lead;
 use super::expect::claim::protocols::{Proofs, proofs};
 use super::line::Order;
-use crate::lesson::{Claim, Condition, Expectation, Item, Lesson, LessonError};
-use crate::sim::{Event, Time, Timing, Waiting, World};
-use crate::text::Notation;
+use crate::{Claim, Condition, Expectation, Item, Lesson, LessonError};
+use sim::{Event, Time, Timing, Waiting, World};
+use text::Notation;
 
 #[derive(Clone, Copy)]
 enum Meaning {
@@ -31,7 +31,7 @@ const READINGS: [&[Meaning]; 4] = [
 ];
 
 /// Returns the earlier readings of a lesson that may differ from today's, each with the warnings for its author.
-pub(in crate::lesson) fn readings(lesson: &Lesson) -> Vec<(Lesson, Vec<LessonError>)> {
+pub(crate) fn readings(lesson: &Lesson) -> Vec<(Lesson, Vec<LessonError>)> {
     let read = |meanings: &[Meaning]| {
         let mut earlier = lesson.clone();
         let warnings = meanings.iter().map(|meaning| meaning.restore(&mut earlier)).collect::<Option<_>>()?;
@@ -47,7 +47,7 @@ pub(in crate::lesson) fn readings(lesson: &Lesson) -> Vec<(Lesson, Vec<LessonErr
 
 impl Lesson {
     /// Returns the lesson as the first clock played it, if that clock could.
-    pub(crate) fn under_first_clock(&self) -> Option<Lesson> {
+    pub fn under_first_clock(&self) -> Option<Lesson> {
         let mut earlier = fits_first_clock(self).then(|| self.clone())?;
         Meaning::FirstClock.restore(&mut earlier)?;
         Some(earlier)
@@ -93,7 +93,7 @@ impl Command {
 
 /// Whether a failure is a claim about who can be elected. Leaders that stayed in office made such claims come out wrong,
 /// so an earlier reading must not rescue one.
-pub(in crate::lesson) fn is_election_claim(lesson: &Lesson, failure: &LessonError) -> bool {
+pub(crate) fn is_election_claim(lesson: &Lesson, failure: &LessonError) -> bool {
     let is_it = |fact: &Expectation| {
         let Condition::Claim(Claim::Possible(facts, _)) = &fact.condition else { return false };
         fact.place.line == failure.line && lesson.setup.nodes().any(|node| expects_to_lead(facts, node))

@@ -1,6 +1,6 @@
 //! Parses a lesson's expectations and checks them against the run.
 
-pub(in crate::lesson) mod claim;
+pub(crate) mod claim;
 
 pub use claim::Claim;
 
@@ -9,14 +9,14 @@ use super::given::{self, AcceptorStates};
 use super::names::{field_key, means_none, normalized};
 use super::pattern::{self, Pattern};
 use super::{synonyms, syntax};
-use crate::check::{Property, judge, properties};
-use crate::lesson::LessonError;
-use crate::lesson::source::{Place, Span};
-use crate::protocol::saturating_u32;
-use crate::protocol::{Field, FieldKey, FieldValue, NodeId, NodeSet, Proposal, Set, Setup, SlotEntry};
-use crate::sim::{Step, World};
-use crate::text::readable::readable;
-use crate::text::{Notation, Terms, in_english, say};
+use crate::LessonError;
+use crate::source::{Place, Span};
+use check::{Property, judge, properties};
+use protocol::saturating_u32;
+use protocol::{Field, FieldKey, FieldValue, NodeId, NodeSet, Proposal, Set, Setup, SlotEntry};
+use sim::{Step, World};
+use text::readable::readable;
+use text::{Notation, Terms, in_english, say};
 
 /// An assertion about the state at one line of a lesson.
 #[derive(Clone, Debug, PartialEq, Eq)]
@@ -70,7 +70,7 @@ pub struct FieldCondition {
 }
 
 /// The context in which an expectation is checked.
-pub(in crate::lesson) struct Evidence<'a> {
+pub(crate) struct Evidence<'a> {
     /// The current state.
     pub world: &'a World,
     /// The steps since the lesson's last stop.
@@ -91,7 +91,7 @@ impl Expectation {
 
     /// Whether a stored lesson may contain this expectation even if it fails. Format version 1 did not check it, and
     /// its recorder ended every lesson with an expectation about the chosen values.
-    pub(in crate::lesson) fn was_unchecked(&self, setup: &Setup) -> bool {
+    pub(crate) fn was_unchecked(&self, setup: &Setup) -> bool {
         !self.applies_to(setup)
             // Version 1 ignored a proposer's belief that a value is chosen.
             || (self.condition == Condition::Property(Property::LearnedIsChosen, true) && setup.first_slot().is_none())
@@ -101,12 +101,12 @@ impl Expectation {
     }
 
     /// Whether the expectation holds.
-    pub(in crate::lesson) fn holds(&self, evidence: &Evidence<'_>) -> bool {
+    pub(crate) fn holds(&self, evidence: &Evidence<'_>) -> bool {
         self.applies_to(evidence.notation.setup) && evidence.mismatch(self).is_none()
     }
 
     /// Whether the checker can neither confirm nor refute the expectation.
-    pub(in crate::lesson) fn is_undecided(&self, evidence: &Evidence<'_>) -> bool {
+    pub(crate) fn is_undecided(&self, evidence: &Evidence<'_>) -> bool {
         match &self.condition {
             Condition::Property(property, _) => {
                 let verdict = judge(*property, evidence.world);
@@ -118,7 +118,7 @@ impl Expectation {
     }
 
     /// Whether the expectation fails in this state and in every later one, because choices and violations are permanent.
-    pub(in crate::lesson) fn is_out_of_reach(&self, world: &World) -> bool {
+    pub(crate) fn is_out_of_reach(&self, world: &World) -> bool {
         let is_unlisted = |values: &Set<String>, proposal: &Proposal| {
             let value = normalized(proposal.value.as_str());
             // The text may name one value that is quoted or contains commas.
@@ -143,7 +143,7 @@ impl Expectation {
     }
 
     /// Returns a warning if `impossible` names a value that does not occur in the run, as a misspelt one would.
-    pub(in crate::lesson) fn unknown_value(&self, world: &World) -> Option<LessonError> {
+    pub(crate) fn unknown_value(&self, world: &World) -> Option<LessonError> {
         match &self.condition {
             Condition::Claim(claim) => {
                 let value = claim.unknown_value(world)?;
@@ -154,7 +154,7 @@ impl Expectation {
     }
 
     /// Checks the expectation, and reports the actual state if it fails.
-    pub(in crate::lesson) fn check(&self, evidence: &Evidence<'_>) -> Result<(), LessonError> {
+    pub(crate) fn check(&self, evidence: &Evidence<'_>) -> Result<(), LessonError> {
         let setup = evidence.notation.setup;
         if !self.applies_to(setup) {
             let known: Vec<&str> = properties(setup).iter().map(|property| property.key()).collect();
@@ -322,7 +322,7 @@ fn has_terms(entries: &[SlotEntry], text: &str) -> bool {
 }
 
 /// Parses the text after `expect`.
-pub(in crate::lesson) fn parse(notation: &Notation<'_>, text: Span<'_>) -> Result<Expectation, LessonError> {
+pub(crate) fn parse(notation: &Notation<'_>, text: Span<'_>) -> Result<Expectation, LessonError> {
     let (mut first, mut rest) = text.word();
     if let Some(at) = first.text.find('=') {
         (first, rest) = (text.part(&text.text[..at]), text.part(&text.text[at..]));
@@ -391,7 +391,7 @@ fn in_flight(notation: &Notation<'_>, text: Span<'_>) -> Result<Condition, Lesso
 fn rule(notation: &Notation<'_>, text: Span<'_>) -> Result<Condition, LessonError> {
     let (key, place) = text.word();
     let rule = key.text.to_lowercase();
-    if !crate::text::has(&format!("rule-{rule}")) {
+    if !text::has(&format!("rule-{rule}")) {
         return Err(key.quoting_error("lesson-unknown-rule"));
     }
     let (at, name) = place.word();

@@ -4,9 +4,9 @@ use super::command::Command;
 use super::expect::Expectation;
 use super::synonyms::first_word;
 use super::{expect, given, syntax};
-use crate::lesson::LessonError;
-use crate::lesson::source::{Place, Span};
-use crate::text::Notation;
+use crate::LessonError;
+use crate::source::{Place, Span};
+use text::Notation;
 
 /// A line of a `run` block.
 #[derive(Clone, Debug, PartialEq, Eq)]
@@ -19,7 +19,7 @@ pub struct Line {
 
 impl Line {
     /// The number of stops that the line adds to its lesson.
-    pub(in crate::lesson) fn stop_count(&self) -> usize {
+    pub(crate) fn stop_count(&self) -> usize {
         match &self.order {
             Order::Do(commands) if self.order.is_step() => commands.len(),
             _ => 0,
@@ -39,12 +39,12 @@ pub enum Order {
 }
 
 impl Order {
-    pub(in crate::lesson) fn starts_group(&self) -> bool {
+    pub(crate) fn starts_group(&self) -> bool {
         matches!(self, Order::Do(commands) if commands[..] == [Command::Together])
     }
 
     /// Whether the reader steps through this line.
-    pub(in crate::lesson) fn is_step(&self) -> bool {
+    pub(crate) fn is_step(&self) -> bool {
         !self.starts_group()
             && matches!(self, Order::Do(commands) if !matches!(commands[..], [Command::Given(_)]))
     }
@@ -57,7 +57,7 @@ fn instructions(block: Span<'_>) -> impl Iterator<Item = Span<'_>> {
 }
 
 /// Writes a script without its comments. It needs the cluster to tell a value such as `#1` from a comment.
-pub(in crate::lesson) fn without_comments(notation: Option<&Notation<'_>>, block: Span<'_>) -> String {
+pub(crate) fn without_comments(notation: Option<&Notation<'_>>, block: Span<'_>) -> String {
     let is_valid = |line| notation.is_some_and(|notation| parse_line(notation, line).is_ok());
     let mut script = String::new();
     for line in instructions(block) {
@@ -74,7 +74,7 @@ fn is_given(notation: Option<&Notation<'_>>, line: Span<'_>) -> bool {
 }
 
 /// Parses the content of a `run` block.
-pub(in crate::lesson) fn parse(notation: &Notation<'_>, block: Span<'_>) -> Result<Vec<Line>, LessonError> {
+pub(crate) fn parse(notation: &Notation<'_>, block: Span<'_>) -> Result<Vec<Line>, LessonError> {
     let lines: Vec<_> = instructions(block).collect();
     let is_given = |line: &Span<'_>| is_given(Some(notation), *line);
     lines

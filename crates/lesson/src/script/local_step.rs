@@ -1,9 +1,9 @@
 //! Finds the step that a line such as `S1 proposes x` means, or the condition that keeps the node from taking it.
 
 use super::pattern;
-use crate::protocol::{Act, NodeId, Role, Timer};
-use crate::sim::{Event, World};
-use crate::text::{Notation, say};
+use protocol::{Act, NodeId, Role, Timer};
+use sim::{Event, World};
+use text::{Notation, say};
 
 /// A kind of local step that applies to one of a node's requests.
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
@@ -21,13 +21,13 @@ pub enum About {
 impl About {
     const VERBS: [&'static str; 4] = ["proposes", "resends", "executes", "replies"];
 
-    pub(in crate::lesson) fn named(verb: &str) -> Option<Self> {
+    pub(crate) fn named(verb: &str) -> Option<Self> {
         let about = [About::Propose, About::Resend, About::Execute, About::Reply];
         About::VERBS.iter().position(|other| *other == verb).map(|index| about[index])
     }
 
     /// A step of this kind.
-    pub(in crate::lesson) fn act(self) -> Act {
+    pub(crate) fn act(self) -> Act {
         match self {
             About::Propose => Act::Propose { place: 0 },
             About::Resend => Act::Resend { place: 0 },

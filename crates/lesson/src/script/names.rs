@@ -1,13 +1,13 @@
 //! Resolves and compares the names in a script.
 
-use crate::lesson::LessonError;
-use crate::lesson::source::Span;
-use crate::protocol::{FieldKey, NodeId};
-use crate::text::{Arg, Notation, Terms, in_english};
+use crate::LessonError;
+use crate::source::Span;
+use protocol::{FieldKey, NodeId};
+use text::{Arg, Notation, Terms, in_english};
 use unicode_normalization::UnicodeNormalization;
 
 /// Parses the name of a node's field, given in the deck's terms, in the standard terms or as its key.
-pub(in crate::lesson) fn field_key(
+pub(crate) fn field_key(
     notation: &Notation<'_>,
     node: NodeId,
     name: Span<'_>,
@@ -31,13 +31,13 @@ pub(in crate::lesson) fn field_key(
 }
 
 /// Whether the text is one of the ways to write that there is no value.
-pub(in crate::lesson) fn means_none(text: &str) -> bool {
+pub(crate) fn means_none(text: &str) -> bool {
     ["none", "⊥", "∅", "nil", "null"].contains(&text.to_lowercase().as_str())
 }
 
 /// Normalizes text for comparison. Removes whitespace and underscores, as in `σ21_2`, and converts superscript and
 /// subscript digits to plain digits.
-pub(in crate::lesson) fn normalized(text: &str) -> String {
+pub(crate) fn normalized(text: &str) -> String {
     let plain = |c: char| {
         const SUPERSCRIPTS: &str = "⁰¹²³⁴⁵⁶⁷⁸⁹";
         let subscript = u32::from(c).checked_sub(0x2080).filter(|&digit| digit < 10);

@@ -4,18 +4,18 @@ use super::command::{Command, Verb, split_receivers, unknown_receiver};
 use super::local_step::About;
 use super::pattern::{self, Pattern};
 use super::record::script_line;
-use crate::protocol::{Act, MessageKind, NodeId, Timer};
-use crate::sim::{Event, Packet, World};
-use crate::text::{Notation, in_english};
+use protocol::{Act, MessageKind, NodeId, Timer};
+use sim::{Event, Packet, World};
 use std::collections::VecDeque;
 use std::mem::discriminant;
+use text::{Notation, in_english};
 
 /// The limits of the search for missing lines: their number, and the inputs that it tries for each.
 const MISSING_LINES_MAX: usize = 3;
 const INPUTS_MAX: usize = 6;
 
 /// Returns the fewest lines after which a node can take a step, if it only lacks some input.
-pub(in crate::lesson) fn missing_lines(
+pub(crate) fn missing_lines(
     notation: &Notation<'_>,
     world: &World,
     command: &Command,
@@ -65,11 +65,7 @@ pub(in crate::lesson) fn missing_lines(
 }
 
 /// Returns a line that is possible in this state, and has the most in common with a command that is not.
-pub(in crate::lesson) fn possible_line(
-    notation: &Notation<'_>,
-    world: &World,
-    command: &Command,
-) -> Option<String> {
+pub(crate) fn possible_line(notation: &Notation<'_>, world: &World, command: &Command) -> Option<String> {
     let search = Search { notation, world };
     let is_possible = |event: &Event| world.check(event).is_ok();
     let line = |event: Event| script_line(notation, world, &event);

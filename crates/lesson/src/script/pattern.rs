@@ -3,12 +3,12 @@
 use super::arguments::{Arguments, split_name};
 use super::names::{means_none, normalized};
 use super::synonyms;
-use crate::lesson::LessonError;
-use crate::lesson::source::Span;
-use crate::protocol::{Ballot, Message, MessageKind, NodeId, Numbering, Value};
-use crate::sim::{Packet, World};
-use crate::text::{Notation, Terms, in_english};
+use crate::LessonError;
+use crate::source::Span;
+use protocol::{Ballot, Message, MessageKind, NodeId, Numbering, Value};
+use sim::{Packet, World};
 use std::rc::Rc;
+use text::{Notation, Terms, in_english};
 
 /// A pattern that selects a message in flight.
 #[derive(Clone, Debug, PartialEq, Eq)]
@@ -54,11 +54,7 @@ impl Pattern {
     }
 
     /// Returns the messages that match field by field. Failing that, it compares their labels, and last their arguments.
-    pub(in crate::lesson) fn find_in<'w>(
-        &self,
-        notation: &Notation<'_>,
-        world: &'w World,
-    ) -> Vec<&'w Rc<Packet>> {
+    pub(crate) fn find_in<'w>(&self, notation: &Notation<'_>, world: &'w World) -> Vec<&'w Rc<Packet>> {
         let on_route = world.in_flight().iter().filter(|packet| {
             (packet.from, packet.to, packet.copy_of.is_some()) == (self.from, self.to, self.is_copy)
         });
@@ -78,7 +74,7 @@ impl Pattern {
     }
 
     /// The arguments in the pattern's text, after any ballot and slot.
-    pub(in crate::lesson) fn arguments(&self, notation: &Notation<'_>) -> Option<Arguments> {
+    pub(crate) fn arguments(&self, notation: &Notation<'_>) -> Option<Arguments> {
         Some(Arguments::parse(notation, self.kind, self.request.as_ref()?.as_str()))
     }
 
@@ -99,7 +95,7 @@ impl Pattern {
     }
 
     /// The pattern's content as a normalized label.
-    pub(in crate::lesson) fn label(&self, notation: &Notation<'_>) -> String {
+    pub(crate) fn label(&self, notation: &Notation<'_>) -> String {
         let number = self.number.map(|Number { round, proposer }| {
             proposer.map_or_else(|| round.to_string(), |proposer| notation.ballot(Ballot { round, proposer }))
         });
@@ -121,7 +117,7 @@ pub(super) fn normalized_content(notation: &Notation<'_>, message: &Message) -> 
 
 /// Parses `[2nd] [copy] KIND [NUMBER] [REQUEST] FROM -> TO` or `learn [INDEX] FROM -> TO`. One side may list several
 /// nodes, which gives one pattern per node, in order.
-pub(in crate::lesson) fn parse(notation: &Notation<'_>, text: Span<'_>) -> Result<Vec<Pattern>, LessonError> {
+pub(crate) fn parse(notation: &Notation<'_>, text: Span<'_>) -> Result<Vec<Pattern>, LessonError> {
     if let Some(patterns) = route_first(notation, text) {
         return Ok(patterns);
     }
@@ -250,7 +246,7 @@ fn ordinal(word: &str) -> Option<usize> {
 }
 
 /// Formats a number as an ordinal. This is the inverse of [`ordinal`].
-pub(in crate::lesson) fn format_ordinal(nth: usize) -> String {
+pub(crate) fn format_ordinal(nth: usize) -> String {
     let end = match (nth % 10, nth % 100) {
         (1, tens) if tens != 11 => "st",
         (2, tens) if tens != 12 => "nd",
@@ -261,7 +257,7 @@ pub(in crate::lesson) fn format_ordinal(nth: usize) -> String {
 }
 
 /// Parses the name of a message kind, in the deck's terms or the standard ones.
-pub(in crate::lesson) fn kind(notation: &Notation<'_>, name: Span<'_>) -> Result<MessageKind, LessonError> {
+pub(crate) fn kind(notation: &Notation<'_>, name: Span<'_>) -> Result<MessageKind, LessonError> {
     synonyms::kind(notation, name.text).ok_or_else(|| {
         let kinds = notation.setup.cluster().kinds();
         let kinds =
@@ -271,7 +267,7 @@ pub(in crate::lesson) fn kind(notation: &Notation<'_>, name: Span<'_>) -> Result
 }
 
 /// Parses the name of a node.
-pub(in crate::lesson) fn node(notation: &Notation<'_>, name: Span<'_>) -> Result<NodeId, LessonError> {
+pub(crate) fn node(notation: &Notation<'_>, name: Span<'_>) -> Result<NodeId, LessonError> {
     notation.setup.node_named(name.text).ok_or_else(|| {
         let all: Vec<&str> = notation.setup.nodes().map(|id| notation.setup.name(id)).collect();
         name.error("lesson-unknown-node", &[("text", name.text.into()), ("nodes", all.join(", ").into())])
@@ -279,7 +275,7 @@ pub(in crate::lesson) fn node(notation: &Notation<'_>, name: Span<'_>) -> Result
 }
 
 /// Formats a message as a script refers to it, with an ordinal if several in flight match.
-pub(in crate::lesson) fn describe(notation: &Notation<'_>, world: &World, packet: &Packet) -> String {
+pub(crate) fn describe(notation: &Notation<'_>, world: &World, packet: &Packet) -> String {
     let copy = if packet.copy_of.is_some() { "copy " } else { "" };
     let from = notation.setup.name(packet.from);
     let to = notation.setup.name(packet.to);
@@ -293,7 +289,7 @@ pub(in crate::lesson) fn describe(notation: &Notation<'_>, world: &World, packet
 }
 
 /// Parses a list of node names.
-pub(in crate::lesson) fn nodes(notation: &Notation<'_>, names: Span<'_>) -> Result<Vec<NodeId>, LessonError> {
+pub(crate) fn nodes(notation: &Notation<'_>, names: Span<'_>) -> Result<Vec<NodeId>, LessonError> {
     let is_name = |word: &Span<'_>| !word.is("and") || notation.setup.node_named(word.text).is_some();
     match notation.setup.node_named(names.text.trim()) {
         None if names.items().any(|word| is_name(&word)) => {
@@ -332,7 +328,7 @@ fn leading_request<'a>(notation: &Notation<'_>, text: Span<'a>) -> (Option<Value
 }
 
 /// Splits off a leading ballot, if present. Node names never begin with a digit or a parenthesis.
-pub(in crate::lesson) fn leading_ballot<'a>(
+pub(crate) fn leading_ballot<'a>(
     notation: &Notation<'_>,
     text: Span<'a>,
 ) -> Result<(Option<Number>, Span<'a>), LessonError> {
@@ -371,9 +367,9 @@ fn senders(notation: &Notation<'_>, names: Span<'_>) -> Result<Vec<NodeId>, Less
 #[cfg(test)]
 mod tests {
     use super::*;
-    use crate::lesson::library;
-    use crate::protocol::Setup;
-    use crate::sim::RandomSchedule;
+    use crate::library;
+    use protocol::Setup;
+    use sim::RandomSchedule;
 
     #[test]
     fn every_printed_message_parses_as_a_pattern() {

@@ -4,12 +4,12 @@
 use super::names;
 use super::names::normalized;
 use super::pattern::{self, Number};
-use crate::lesson::LessonError;
-use crate::lesson::source::Span;
-use crate::protocol::{Ballot, FieldKey, FieldValue, NodeId, Phase};
-use crate::sim::World;
-use crate::text::{Notation, Terms, in_english};
+use crate::LessonError;
+use crate::source::Span;
+use protocol::{Ballot, FieldKey, FieldValue, NodeId, Phase};
+use sim::World;
 use std::cmp::Ordering;
+use text::{Notation, Terms, in_english};
 
 /// A condition on a node's state.
 #[derive(Clone, Debug, PartialEq, Eq)]

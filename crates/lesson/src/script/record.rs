@@ -4,13 +4,13 @@ use super::clock::wait_line;
 use super::command::Verb;
 use super::expect::{self, Evidence};
 use super::{pattern, syntax};
-use crate::check::{judge, properties};
-use crate::lesson::source::{Place, Span};
-use crate::protocol::synod::{Config, Layout, Setting, SettingKind};
-use crate::protocol::{Act, FieldKey, Map, MessageKind, NodeId, Set, Setup, Value};
-use crate::sim::{Event, History, MsgId, Packet, World};
-use crate::text::{Notation, Terms, in_english, say};
+use crate::source::{Place, Span};
+use check::{judge, properties};
+use protocol::synod::{Config, Layout, Setting, SettingKind};
+use protocol::{Act, FieldKey, Map, MessageKind, NodeId, Set, Setup, Value};
+use sim::{Event, History, MsgId, Packet, World};
 use std::fmt::Write as _;
+use text::{Notation, Terms, Vocabulary, in_english, say};
 
 /// The fields that hold a node's result. The others show how it got there.
 const OUTCOME_FIELDS: [FieldKey; 5] =
@@ -100,15 +100,14 @@ fn front_matter(title: &str, setup: &Setup, terms: Terms) -> String {
     if terms != Terms::Standard {
         entries.push(("terms", terms.key().to_owned()));
     }
-    let lines = entries
-        .into_iter()
-        .map(|(key, value)| format!("{key}: {}\n", crate::lesson::parsing::yaml::quoted(&value)));
+    let lines =
+        entries.into_iter().map(|(key, value)| format!("{key}: {}\n", crate::parsing::yaml::quoted(&value)));
     format!("---\n{}---\n", lines.collect::<String>())
 }
 
 /// Returns the complete front matter of single-decree Paxos with separate roles.
 fn synod_entries(config: &Config) -> Vec<(&'static str, String)> {
-    let proposer = |proposer: &crate::protocol::synod::ProposerConfig| match &proposer.wants {
+    let proposer = |proposer: &protocol::synod::ProposerConfig| match &proposer.wants {
         Some(value) => format!("{} wants {value} from {}", proposer.name, proposer.first),
         None => format!("{} from {}", proposer.name, proposer.first),
     };
@@ -162,8 +161,7 @@ impl Recorder<'_> {
             Event::Mend(link) => format!("mend {} - {}", name(link.low), name(link.high)),
             Event::Heal => "heal".to_owned(),
             Event::Partition(groups) => {
-                let group =
-                    |group: &crate::protocol::NodeSet| group.iter().map(name).collect::<Vec<_>>().join(" ");
+                let group = |group: &protocol::NodeSet| group.iter().map(name).collect::<Vec<_>>().join(" ");
                 format!("partition {}", groups.iter().map(group).collect::<Vec<_>>().join(" | "))
             }
             Event::Deliver(id) => return self.message_line(world, Verb::Deliver, *id, event),

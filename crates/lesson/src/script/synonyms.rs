@@ -1,11 +1,11 @@
 //! Alternative spellings of a script's keywords, message kinds and arrows.
 
-use crate::lesson::source::Span;
-use crate::protocol::MessageKind;
-use crate::text::{Notation, Terms, in_english};
+use crate::source::Span;
+use protocol::MessageKind;
+use text::{Notation, Terms, in_english};
 
 /// Returns the standard spelling of a keyword.
-pub(in crate::lesson) fn keyword(word: Span<'_>) -> String {
+pub(crate) fn keyword(word: Span<'_>) -> String {
     match word.text.to_lowercase().as_str() {
         "recover" | "restarts" | "recovers" => "restart",
         "reboots" => "reboot",
@@ -24,12 +24,12 @@ pub(in crate::lesson) fn keyword(word: Span<'_>) -> String {
 }
 
 /// Like [`keyword`], for the first word of a line. A node name such as `Drop` or `reboot` is left unchanged.
-pub(in crate::lesson) fn first_word(notation: &Notation<'_>, word: Span<'_>) -> String {
+pub(crate) fn first_word(notation: &Notation<'_>, word: Span<'_>) -> String {
     if notation.setup.node_named(word.text).is_some() { word.text.to_owned() } else { keyword(word) }
 }
 
 /// Finds a message kind by the lesson's own term, or else by any other name for a message of the protocol.
-pub(in crate::lesson) fn kind(notation: &Notation<'_>, name: &str) -> Option<MessageKind> {
+pub(crate) fn kind(notation: &Notation<'_>, name: &str) -> Option<MessageKind> {
     use MessageKind::{Accept, Accepted, Prepare, Promise, Reject, Success};
     in_english(|| {
         let exact = notation.terms.kind_named(name);
@@ -55,7 +55,7 @@ pub(in crate::lesson) fn kind(notation: &Notation<'_>, name: &str) -> Option<Mes
 }
 
 /// Splits a message at its arrow.
-pub(in crate::lesson) fn arrow(text: Span<'_>) -> Option<(Span<'_>, Span<'_>)> {
+pub(crate) fn arrow(text: Span<'_>) -> Option<(Span<'_>, Span<'_>)> {
     let arrows = ["->>", "->", "→", "=>", "–>", "—>", "⟶", "⇒", "⟹", "➔", "➜", "↦"];
     let (before, after) =
         arrows.into_iter().find_map(|arrow| text.rsplit_once(arrow)).or_else(|| text.rsplit_at_word("to"))?;

@@ -5,17 +5,14 @@ use super::command::{Command, Verb};
 use super::local_step::About;
 use super::synonyms::{first_word, keyword};
 use super::{pattern, synonyms};
-use crate::lesson::LessonError;
-use crate::lesson::source::Span;
-use crate::protocol::{Act, Link, MessageKind, NodeId, NodeSet, Role, Timer, Value};
-use crate::sim::Event;
-use crate::text::Notation;
+use crate::LessonError;
+use crate::source::Span;
+use protocol::{Act, Link, MessageKind, NodeId, NodeSet, Role, Timer, Value};
+use sim::Event;
+use text::{Notation, Vocabulary};
 
 /// Parses a line that commands the network or a node.
-pub(in crate::lesson) fn commands(
-    notation: &Notation<'_>,
-    text: Span<'_>,
-) -> Result<Vec<Command>, LessonError> {
+pub(crate) fn commands(notation: &Notation<'_>, text: Span<'_>) -> Result<Vec<Command>, LessonError> {
     let (first, rest) = text.word();
     let first = first_word(notation, first);
     if let Some(verb) = Verb::named(&first) {
@@ -86,7 +83,7 @@ fn appointments(notation: &Notation<'_>, text: Span<'_>) -> Result<Vec<Command>,
     let has_unit =
         ["ms", "s"].contains(&unit.text.trim_end_matches(PUNCTUATION)) && !number.text.contains('s');
     let (unit, line) = if has_unit { (unit.text, after_unit) } else { ("", rest) };
-    let time = crate::sim::Time::parse([number.text, unit].concat().trim_end_matches(PUNCTUATION));
+    let time = sim::Time::parse([number.text, unit].concat().trim_end_matches(PUNCTUATION));
     let time = time.map_err(|error| super::clock::invalid(number, &error))?;
     if line.text.is_empty() || ["at", "wait", "expect"].iter().any(|word| line.word().0.is(word)) {
         return Err(text.error("lesson-at-needs-move", &[]));

@@ -9,14 +9,14 @@
 use super::clock::{self, ClockCommand};
 use super::command::{Appointment, Command, Verb};
 use super::line::Order;
-use crate::lesson::{Item, Part};
-use crate::protocol::{Map, Message, NodeId};
-use crate::sim::{Cutoff, Event, MsgId, Packet, Time, Waiting, World};
-use crate::text::{Notation, say};
+use crate::{Item, Part};
+use protocol::{Map, Message, NodeId};
 use rpds::List;
+use sim::{Cutoff, Event, MsgId, Packet, Time, Waiting, World};
+use text::{Notation, say};
 
 /// Tells each `at` line of a lesson which lines follow on its timeline.
-pub(in crate::lesson) fn connect(parts: &mut [Part]) {
+pub(crate) fn connect(parts: &mut [Part]) {
     let items = parts.iter_mut().flat_map(|part| &mut part.items);
     let lines = items.flat_map(|item| if let Item::Run(lines) = item { &mut lines[..] } else { &mut [] });
     let commands = lines

@@ -6,14 +6,14 @@ use super::{
     BadMember, ClusterError, EVENTS_MAX, FILE_MAX, FileError, LINK_MAX, LinkError, LinkTooLong, NAMES_MAX,
     NotJson, RunError, STATES_MAX, TraceError,
 };
-use crate::protocol::ConfigError;
-use crate::text::Label as _;
-use crate::text::{Arg, has, say};
+use protocol::ConfigError;
+use text::Label as _;
+use text::{Arg, has, say};
 
-pub use crate::text::quote::shortened;
+pub use text::quote::shortened;
 
 /// The localized message for an invalid timing.
-pub fn timing_error_words(error: &crate::sim::TimingError) -> String {
+pub fn timing_error_words(error: &sim::TimingError) -> String {
     say(error.key(), &[("text", error.text.as_str().into())])
 }
 

@@ -1,6 +1,6 @@
 //! The names of terminologies in links and files.
 
-use crate::text::Terms;
+use text::Terms;
 
 /// A table of names and their values.
 pub(super) type Table<T, const N: usize> = [(&'static str, T); N];

@@ -8,14 +8,14 @@
 
 use super::Run;
 use super::run::WEIGHT_MAX;
-use crate::protocol::errata::Corrections;
-use crate::protocol::{Act, Setup};
-use crate::sim::{Event, MsgId, Packet, World, translate_event};
-use crate::text::{Notation, Terms};
+use protocol::errata::Corrections;
+use protocol::{Act, Setup};
+use sim::{Event, MsgId, Packet, World, translate_event};
 use std::collections::{BTreeMap, BTreeSet};
 use std::convert::Infallible;
 use std::rc::Rc;
 use strum::VariantArray;
+use text::{Notation, Terms};
 
 /// Reads a stored run. `read` parses the events for a cluster, and `listed` has its nodes in the stored order.
 pub(super) fn read_stored<E>(

@@ -1,8 +1,8 @@
 //! The copy of a lesson or lecture that others get. The lessons that it links to are within it, and have notes too.
 
 use super::link::lesson::{OWN_LINK, parse_own_link, write_own_link};
-use crate::lesson::public::markdown::regex;
-use crate::lesson::public::{SpeakerNotes, without_private_text};
+use crate::public::markdown::regex;
+use crate::public::{SpeakerNotes, without_private_text};
 use regex_lite::{Captures, Regex};
 use std::sync::LazyLock;
 

@@ -2,12 +2,12 @@
 //!
 //! States are never serialized. Opening a run replays its events, so input cannot introduce an unreachable state.
 
-use crate::protocol::saturating_u32;
-use crate::protocol::{Role, Setup};
-use crate::sim::{Event, History, MomentId, NotEnabled, Schedule, Step, World};
-use crate::text::Terms;
+use protocol::saturating_u32;
+use protocol::{Role, Setup};
+use sim::{Event, History, MomentId, NotEnabled, Schedule, Step, World};
 use std::collections::BTreeSet;
 use std::rc::Rc;
+use text::Terms;
 
 /// A run with all its branches. Moments are numbered in the order of their creation: 0 is the start, and event `n`
 /// of [`Run::events`], from 0, leads to moment `n + 1`.

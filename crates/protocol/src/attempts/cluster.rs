@@ -1,7 +1,7 @@
 //! The `Cluster` implementation: nodes, topology and textual settings.
 
 use super::{Attempt, Config};
-use crate::protocol::{
+use crate::{
     Act, Cluster, ConfigError, ConfigWarning, Member, MessageKind, NodeId, Numbering, Quorums, Role,
     SettingError, Value,
 };

@@ -1,6 +1,6 @@
 //! The rules of the attempts, which handlers report to explain each step.
 
-use crate::protocol::{NodeId, Value};
+use crate::{NodeId, Value};
 
 rules! {
     /// A proposer receives a request to propose a value.

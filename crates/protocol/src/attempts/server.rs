@@ -1,13 +1,13 @@
 //! A server's proposer and acceptor handlers.
 
 use super::{Attempt, Config, Message, Rule};
-use crate::protocol::{
+use crate::{
     Act, Actor, Ballot, Count, Field, FieldKey, FieldValue, NodeId, NodeSet, Observation, Phase, Proposal,
     Value,
 };
 
-type Context<'a> = crate::protocol::Context<'a, Config>;
-type Out = crate::protocol::Out<Message, Rule>;
+type Context<'a> = crate::Context<'a, Config>;
+type Out = crate::Out<Message, Rule>;
 
 /// A server that is both proposer and acceptor.
 #[derive(Clone, Debug, Default, PartialEq, Eq, Hash)]

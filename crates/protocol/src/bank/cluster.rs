@@ -2,8 +2,8 @@
 
 use super::command::dollars;
 use super::{Config, Order};
-use crate::protocol::settings::option;
-use crate::protocol::{
+use crate::settings::option;
+use crate::{
     Cluster, ConfigError, ConfigWarning, MessageKind, NodeId, Numbering, Quorums, Role, SettingError,
 };
 

@@ -1,11 +1,11 @@
 //! A replica of the account.
 
 use super::{Command, Config, Message, Order, Rule};
-use crate::protocol::log_entry::Entry;
-use crate::protocol::{Act, Field, FieldKey, FieldValue, NodeId, Sequence, Value};
+use crate::log_entry::Entry;
+use crate::{Act, Field, FieldKey, FieldValue, NodeId, Sequence, Value};
 
-type Context<'a> = crate::protocol::Context<'a, Config>;
-type Out = crate::protocol::Out<Message, Rule>;
+type Context<'a> = crate::Context<'a, Config>;
+type Out = crate::Out<Message, Rule>;
 
 /// A replica of the account. All of its state is on stable storage.
 #[derive(Clone, Debug, PartialEq, Eq, Hash)]
@@ -80,7 +80,7 @@ impl Replica {
     }
 }
 
-impl crate::protocol::Actor for Replica {
+impl crate::Actor for Replica {
     type Config = Config;
     type Message = Message;
     type Rule = Rule;
@@ -143,6 +143,6 @@ impl crate::protocol::Actor for Replica {
     }
 
     fn last_slot(&self) -> u32 {
-        crate::protocol::saturating_u32(self.entries.len()).saturating_sub(1)
+        crate::saturating_u32(self.entries.len()).saturating_sub(1)
     }
 }

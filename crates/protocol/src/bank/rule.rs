@@ -1,6 +1,6 @@
 //! The rules of the replicated account, which handlers report to explain each step.
 
-use crate::protocol::{NodeId, Value};
+use crate::{NodeId, Value};
 
 rules! {
     /// A replica rejects a request that is not a valid command.

@@ -1,8 +1,8 @@
 //! The `Cluster` implementation: nodes, topology and textual settings.
 
 use super::{Config, Phases};
-use crate::protocol::settings::option;
-use crate::protocol::{
+use crate::settings::option;
+use crate::{
     Act, Cluster, ConfigError, ConfigWarning, Member, MessageKind, NodeId, Numbering, Quorums, Role,
     SettingError, Timer, Value,
 };
@@ -32,7 +32,7 @@ impl Config {
     }
 
     /// Whether nodes run Skeen's termination and recovery protocols.
-    pub(crate) fn has_termination(&self) -> bool {
+    pub fn has_termination(&self) -> bool {
         !matches!(self.phases, Phases::Two | Phases::Three)
     }
 

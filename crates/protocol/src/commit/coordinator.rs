@@ -1,7 +1,7 @@
 //! The coordinator collects votes, decides and announces the decision.
 
 use super::{Config, Context, Message, Out, Phases, Rule, Site};
-use crate::protocol::{Act, Count, Field, FieldKey, FieldValue, NodeId, NodeSet, NodeState, Outcome};
+use crate::{Act, Count, Field, FieldKey, FieldValue, NodeId, NodeSet, NodeState, Outcome};
 
 /// The coordinator of a transaction.
 #[derive(Clone, Debug, Default, PartialEq, Eq, Hash)]

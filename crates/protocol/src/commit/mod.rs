@@ -132,7 +132,7 @@ impl Node {
     }
 
     /// The nodes that would be presumed crashed on a timeout. Only the termination protocol relies on this.
-    pub(crate) fn awaited(&self, config: &Config, me: NodeId) -> NodeSet {
+    pub fn awaited(&self, config: &Config, me: NodeId) -> NodeSet {
         if let Node::Terminating(inner) = self { inner.awaited(config, me) } else { NodeSet::default() }
     }
 

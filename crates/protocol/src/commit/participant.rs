@@ -1,9 +1,7 @@
 //! A participant: votes, and then waits for the decision.
 
 use super::{Config, Context, Message, Out, Phases, Rule, Site};
-use crate::protocol::{
-    Field, FieldKey, FieldValue, Member, NodeId, NodeState, Observation, Outcome, Timer, Value,
-};
+use crate::{Field, FieldKey, FieldValue, Member, NodeId, NodeState, Observation, Outcome, Timer, Value};
 
 /// A participant in a transaction.
 #[derive(Clone, Debug, PartialEq, Eq, Hash)]

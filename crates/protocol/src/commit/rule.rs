@@ -1,6 +1,6 @@
 //! The rules of two-phase and three-phase commit, which handlers report to explain each step.
 
-use crate::protocol::{NodeId, NodeState, Value};
+use crate::{NodeId, NodeState, Value};
 
 rules! {
     /// A participant's intended vote is changed.

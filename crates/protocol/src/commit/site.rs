@@ -1,7 +1,7 @@
 //! The parts shared by the coordinator and participants: state, log and queries to other nodes.
 
 use super::{Context, Message, Out, Rule};
-use crate::protocol::{
+use crate::{
     Count, Field, FieldKey, FieldValue, NodeId, NodeSet, NodeState, Observation, Outcome, Standing, Timer,
 };
 

@@ -14,7 +14,7 @@
 //! backup.
 
 use super::{Config, Context, Message, Node, Out, Rule};
-use crate::protocol::{Actor, NodeId, NodeSet, NodeState, Outcome, Timer};
+use crate::{Actor, NodeId, NodeSet, NodeState, Outcome, Timer};
 
 /// A coordinator or participant that runs the termination protocol.
 #[derive(Clone, Debug, PartialEq, Eq, Hash)]

@@ -1,8 +1,8 @@
 //! The `Cluster` implementation: nodes, topology and textual settings.
 
 use super::{Config, Drives};
-use crate::protocol::settings::option;
-use crate::protocol::{
+use crate::settings::option;
+use crate::{
     Act, Cluster, ConfigError, ConfigWarning, Member, MessageKind, NodeId, Numbering, Quorums, Role,
     SettingError, Timer, Value, synod,
 };

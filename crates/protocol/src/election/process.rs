@@ -1,12 +1,12 @@
 //! A process's handlers for clock ticks and heartbeats.
 
 use super::{Config, Drives, ElectionRule, Message, Rule, SILENCE_MAX};
-use crate::protocol::{
+use crate::{
     Act, Actor, Ballot, Count, Field, FieldKey, FieldValue, NodeId, Phase, Proposal, Timer, Value, synod,
 };
 
-type Context<'a> = crate::protocol::Context<'a, Config>;
-type Out = crate::protocol::Out<Message, Rule>;
+type Context<'a> = crate::Context<'a, Config>;
+type Out = crate::Out<Message, Rule>;
 
 /// A process that takes part in the election.
 #[derive(Clone, Debug, PartialEq, Eq, Hash)]

@@ -1,6 +1,6 @@
 //! The rules of the election; a leader that drives Paxos also applies those of single-decree Paxos.
 
-use crate::protocol::{Cited, Fact, synod};
+use crate::{Cited, Fact, synod};
 
 /// A rule that a handler applied.
 #[derive(Clone, Debug, PartialEq, Eq, Hash)]
@@ -48,7 +48,7 @@ impl Cited for Rule {
 pub use own::Rule as ElectionRule;
 
 mod own {
-    use crate::protocol::NodeId;
+    use crate::NodeId;
 
     rules! {
         /// A process starts, for the first time or after a crash, and sends its first heartbeat.

@@ -1,7 +1,7 @@
 //! The acceptor of Multi-Paxos. One promise covers every slot, and each slot has its own vote.
 
 use super::{Accepted, Context, Message, Out, Rule, Server};
-use crate::protocol::{Ballot, Map, NodeId, NodeSet, NodeState};
+use crate::{Ballot, Map, NodeId, NodeSet, NodeState};
 
 impl Server {
     /// Phase 1b: promises `round` unless a higher one has been promised, and reports every vote (slides 55

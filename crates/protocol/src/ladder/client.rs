@@ -1,7 +1,7 @@
 //! A client sends each request to every server and accepts a reply from any of them.
 
 use super::{Config, Context, Message, Out, Request, Rule};
-use crate::protocol::{Act, Field, FieldKey, FieldValue, NodeId, Observation, Sequence, Timer, Value};
+use crate::{Act, Field, FieldKey, FieldValue, NodeId, Observation, Sequence, Timer, Value};
 
 /// The maximum number of received states that a client displays.
 const SHOWN_MAX: usize = 8;
@@ -54,7 +54,7 @@ impl Client {
         let is_known = self.seen.iter().any(|(seen, _)| seen == state);
         let fact = (state.clone(), from);
         out.rule(if is_known { Rule::SeeAgain { state: fact } } else { Rule::See { state: fact } });
-        out.observe(crate::protocol::Observation::Saw(state.clone()));
+        out.observe(crate::Observation::Saw(state.clone()));
         self.remember(state, from);
         if self.waits_for.as_ref().is_some_and(|value| state.contains(value)) {
             self.waits_for = None;

@@ -2,9 +2,9 @@
 
 use super::textbook::Reads;
 use super::{Config, Executes, Gaps, Leaders, Rung, Takeover, textbook};
-use crate::protocol::errata::Erratum;
-use crate::protocol::settings::{NO_YES, option};
-use crate::protocol::{
+use crate::errata::Erratum;
+use crate::settings::{NO_YES, option};
+use crate::{
     Act, Cluster, ConfigError, ConfigWarning, MessageKind, NodeId, Numbering, Quorums, Role, Sequence,
     SettingError, Timer, Value,
 };
@@ -49,6 +49,20 @@ const OPTIONS: [(&str, &[&str]); 13] = [
 ];
 
 impl Config {
+    /// Returns the cluster with these settings changed.
+    #[must_use]
+    pub fn with(&self, settings: &[(&str, &str)]) -> Config {
+        let mut config = self.clone();
+        for (key, value) in settings {
+            config.set(key, value).expect("the setting is valid");
+        }
+        config
+    }
+
+    pub fn is_set(&self, key: &str, value: &str) -> bool {
+        self.rules().iter().any(|rule| (rule.0, rule.1.as_str()) == (key, value))
+    }
+
     fn executed_rule(&self) -> Option<(&'static str, String)> {
         let matters = self.executes != Executes::OnAccept || self.overwrites_executed;
         matters.then(|| ("executed", EXECUTED[usize::from(self.overwrites_executed)].to_owned()))
@@ -64,7 +78,7 @@ impl Config {
         Rung::named(key).map(Config::of_rung).or_else(|| Config::usual_textbook(key))
     }
 
-    pub(crate) fn set_clients(&mut self, count: u8) {
+    pub fn set_clients(&mut self, count: u8) {
         self.clients = count;
         self.firsts = self.client_ids().map(|client| self.request(client, 0)).collect();
     }

@@ -2,8 +2,8 @@
 //! only phase 2 for each new command.
 
 use super::{Accepted, Context, Message, Out, Request, Rule, Server};
-use crate::protocol::saturating_u32;
-use crate::protocol::{Ballot, NodeId, NodeState, Observation, Proposal, Slots};
+use crate::saturating_u32;
+use crate::{Ballot, NodeId, NodeState, Observation, Proposal, Slots};
 
 impl Server {
     /// Phase 1a: promises one of this server's own rounds, and asks the others to do the same (slide 55).
@@ -49,7 +49,7 @@ impl Server {
     }
 
     /// Whether this server has started phase 1 and lacks a quorum of promises.
-    pub(crate) fn is_candidate(&self) -> bool {
+    pub fn is_candidate(&self) -> bool {
         !self.leads() && !self.promises.is_empty()
     }
 

@@ -1,7 +1,7 @@
 //! The learner of Multi-Paxos. A command is chosen for a slot once a majority has voted for it in one round.
 
 use super::{Accepted, Context, Learned, Out, Request, Rule, Server};
-use crate::protocol::{Ballot, NodeId, NodeSet};
+use crate::{Ballot, NodeId, NodeSet};
 
 impl Server {
     /// Counts another server's vote (slide 86).

@@ -1,7 +1,7 @@
 //! The messages between clients and servers.
 
 use super::Accepted;
-use crate::protocol::{Ballot, Content, MessageKind, NodeId, ProtocolMessage, Sequence, Slots, Value};
+use crate::{Ballot, Content, MessageKind, NodeId, ProtocolMessage, Sequence, Slots, Value};
 
 /// A client's request.
 #[derive(Clone, Debug, PartialEq, Eq, PartialOrd, Ord, Hash)]

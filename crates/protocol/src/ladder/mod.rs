@@ -56,7 +56,7 @@ pub type Context<'a> = super::Context<'a, Config>;
 type Out = super::Out<Message, Rule>;
 
 /// The command with which a new leader fills a gap.
-pub(crate) const NO_OP: &str = "no-op";
+pub const NO_OP: &str = "no-op";
 /// The highest ballot that a server can be told to prepare.
 const ROUND_MAX: u32 = 1_000_000;
 
@@ -180,11 +180,11 @@ impl Config {
         u32::from(self.servers) / 2 + 1
     }
 
-    pub(crate) fn promise_quorum(&self) -> u32 {
+    pub fn promise_quorum(&self) -> u32 {
         self.textbook().promise_quorum.unwrap_or_else(|| self.majority_of_members())
     }
 
-    pub(crate) fn accept_quorum(&self) -> u32 {
+    pub fn accept_quorum(&self) -> u32 {
         self.textbook().accept_quorum.unwrap_or_else(|| self.majority_of_members())
     }
 
@@ -202,7 +202,7 @@ impl Config {
         self.reserves_no_op() && command.as_str() == NO_OP && command.request_id().is_none()
     }
 
-    pub(crate) fn fills_gaps(&self) -> bool {
+    pub fn fills_gaps(&self) -> bool {
         self.fills_gaps
     }
 
@@ -214,7 +214,7 @@ impl Config {
     }
 
     /// Whether servers store accepts by slot. Otherwise they store them in a queue.
-    pub(crate) fn keeps_slots(&self) -> bool {
+    pub fn keeps_slots(&self) -> bool {
         self.has_numbers && self.gaps != Gaps::Ignored
     }
 
@@ -225,7 +225,7 @@ impl Config {
     }
 
     /// Whether a new leader hears of earlier votes, and proposes their commands again.
-    pub(crate) fn adopts_reports(&self) -> bool {
+    pub fn adopts_reports(&self) -> bool {
         self.promise_carries && !self.ignores_reports
     }
 
@@ -254,14 +254,14 @@ impl Config {
 
     /// Returns a round's ballot, including its owner. With three servers, S1 owns 1, 4, 7, S2 owns 2, 5, 8, and S3 owns
     /// 3, 6, 9.
-    pub(crate) fn round(&self, round: u32) -> Ballot {
+    pub fn round(&self, round: u32) -> Ballot {
         let owner = round.checked_sub(1).map_or(0, |before| before % u32::from(self.servers));
         Ballot { round, proposer: NodeId(u8::try_from(owner).expect("at most 9 servers")) }
     }
 
     /// Returns the ballot with which a server takes over from `above`: its lowest higher round, or its name unless that
     /// is outranked.
-    pub(crate) fn next_round(&self, me: NodeId, above: Ballot) -> Option<Ballot> {
+    pub fn next_round(&self, me: NodeId, above: Ballot) -> Option<Ballot> {
         match self.leaders {
             Leaders::Alike => None,
             Leaders::Named => Some(self.round(u32::from(me.0) + 1)).filter(|own| *own >= above),

@@ -2,7 +2,7 @@
 //! steps because a server can crash between them (slides 26 to 29).
 
 use super::{Accepted, Context, Message, Out, Request, Rule, Server};
-use crate::protocol::{Bug, NodeId, Observation, Sequence, Value};
+use crate::{Bug, NodeId, Observation, Sequence, Value};
 
 /// The rule that reports an execution, given the command and the server's new state.
 pub(super) type ExecutionRule = fn(Value, (Sequence, NodeId)) -> Rule;

@@ -1,7 +1,7 @@
 //! The leader's recovery from lost messages and lagging servers. Safety does not depend on any of it.
 
 use super::{Accepted, Context, Executes, Message, Out, Request, Rule, Server};
-use crate::protocol::NodeId;
+use crate::NodeId;
 
 impl Server {
     /// Notes that accepts have been sent for a slot, so that it is retransmitted until the learns arrive.

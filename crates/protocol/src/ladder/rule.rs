@@ -1,7 +1,7 @@
 //! The rules of the ladder, which handlers report to explain each step.
 
 use super::Context;
-use crate::protocol::{Ballot, NodeId, Sequence, Value};
+use crate::{Ballot, NodeId, Sequence, Value};
 
 rules! {
     /// A client sends a request to all servers.

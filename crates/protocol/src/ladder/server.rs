@@ -2,8 +2,8 @@
 
 use super::variants::{acceptor, commit, leader, learner, replica};
 use super::{Config, Context, Executes, Leaders, Message, Out, ReadState, Request, Takeover};
-use crate::protocol::saturating_u32;
-use crate::protocol::{
+use crate::saturating_u32;
+use crate::{
     Act, Ballot, Count, Field, FieldKey, FieldValue, LearnEntry, Map, NodeId, NodeSet, NodeState, Sequence,
     SlotEntry, Slots, Timer, Value,
 };
@@ -205,12 +205,12 @@ impl Server {
     }
 
     /// Whether this server has executed a slot, or holds a commit for it.
-    pub(crate) fn knows_chosen(&self, slot: u32) -> bool {
+    pub fn knows_chosen(&self, slot: u32) -> bool {
         slot <= self.done || self.commits.get(slot).is_some()
     }
 
     /// The highest slot up to which this server [knows](Server::knows_chosen) every chosen command.
-    pub(crate) fn commit_index(&self) -> u32 {
+    pub fn commit_index(&self) -> u32 {
         self.commits.free_from(self.done + 1) - 1
     }
 

@@ -2,7 +2,7 @@
 //! decided command from then on.
 
 use super::{Accepted, Context, Out, Request, Server};
-use crate::protocol::{Observation, Proposal};
+use crate::{Observation, Proposal};
 
 impl Server {
     /// The first slot after the executed ones that holds no vote.

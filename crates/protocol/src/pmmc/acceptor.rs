@@ -1,7 +1,7 @@
 //! An acceptor adopts ballots and accepts pvalues (paper, figure 4).
 
 use super::{Command, Context, Guard, Message, Out, Pvalues, Rule, Vote, field};
-use crate::protocol::{Ballot, Bug, Field, FieldKey, FieldValue, NodeId, Observation, Proposal, SlotEntry};
+use crate::{Ballot, Bug, Field, FieldKey, FieldValue, NodeId, Observation, Proposal, SlotEntry};
 
 /// The maximum number of pvalues or log entries shown on a card or in a list.
 pub(super) const SHOWN_MAX: usize = 8;

@@ -2,7 +2,7 @@
 
 use super::acceptor::SHOWN_MAX;
 use super::{Command, Context, Message, Out, Rule, field};
-use crate::protocol::{Act, Field, FieldKey, FieldValue, NodeId, Observation, Timer, Value};
+use crate::{Act, Field, FieldKey, FieldValue, NodeId, Observation, Timer, Value};
 
 /// A client with at most one pending command.
 #[derive(Clone, Debug, Default, PartialEq, Eq, Hash)]

@@ -2,9 +2,9 @@
 
 use super::options::Choice;
 use super::{Answers, Command, Config, ElectionPolicy, Guard, Keeps};
-use crate::protocol::store::{Application, command_name};
-use crate::protocol::synod::Adoption;
-use crate::protocol::{
+use crate::store::{Application, command_name};
+use crate::synod::Adoption;
+use crate::{
     Act, Cluster, ConfigError, ConfigWarning, MessageKind, NodeId, Numbering, Premise, Quorums, Role,
     SettingError, Timer, Value,
 };
@@ -183,7 +183,7 @@ impl Cluster for Config {
     }
 
     fn written_operation(&self, command: &Value) -> Option<&str> {
-        crate::protocol::store::written(self.application, &self.operations, command)
+        crate::store::written(self.application, &self.operations, command)
     }
 
     fn is_eager(&self) -> bool {

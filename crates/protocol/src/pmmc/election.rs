@@ -1,7 +1,7 @@
 //! Election policies, which decide when a leader starts phase 1 (slide "When to run for office"; paper, section 3).
 
 use super::{Context, ElectionPolicy, Leader, Message, Out, Rule};
-use crate::protocol::{Ballot, NodeId, NodeSet, Timer};
+use crate::{Ballot, NodeId, NodeSet, Timer};
 
 /// A preempted leader's backoff state.
 #[derive(Clone, Copy, Debug, Default, PartialEq, Eq, Hash)]

@@ -2,7 +2,7 @@
 //! leader tells acceptors and replicas which slots they can discard.
 
 use super::{Context, Leader, Message, Out, Rule};
-use crate::protocol::{Map, NodeId};
+use crate::{Map, NodeId};
 
 /// A leader's record of the replicas' execution progress.
 #[derive(Clone, Debug, Default, PartialEq, Eq, Hash)]

@@ -5,8 +5,8 @@
 //! deck gives one command to two replicas.
 
 use super::{Command, Config, Context, Replica};
-use crate::protocol::Value;
-use crate::protocol::store::Operation;
+use crate::Value;
+use crate::store::Operation;
 
 /// Only an operation that is spelt as in `Put k v` is not a name. Stored runs depend on that.
 fn is_name(text: &str) -> bool {
@@ -53,7 +53,7 @@ impl Replica {
     }
 
     /// Whether the replica holds a command that has yet to be executed.
-    pub(crate) fn has_backlog(&self, config: &Config) -> bool {
+    pub fn has_backlog(&self, config: &Config) -> bool {
         let mut commands = self.requests.iter().chain(self.proposals.values());
         commands.any(|command| !command.is_nothing() && !self.has_executed(config, command))
     }

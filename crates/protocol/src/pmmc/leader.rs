@@ -7,8 +7,8 @@ use super::{
     Answers, Command, Commander, Config, Context, ElectionPolicy, Guard, Logged, Message, Out, Pvalues, Rule,
     Scout, field,
 };
-use crate::protocol::synod::Adoption;
-use crate::protocol::{
+use crate::synod::Adoption;
+use crate::{
     Act, Ballot, Bug, Count, Field, FieldKey, FieldValue, LearnEntry, Map, NodeId, NodeSet, Observation,
     Phase, SlotEntry, Timer,
 };
@@ -190,10 +190,7 @@ impl Leader {
         let Some(proposal) = self.proposals.get(slot) else { return };
         let message = Message::P2a(self.ballot, slot, proposal.command.clone());
         let value = proposal.command.value.clone();
-        out.observe(Observation::Issued(
-            Some(slot),
-            crate::protocol::Proposal { ballot: self.ballot, value },
-        ));
+        out.observe(Observation::Issued(Some(slot), crate::Proposal { ballot: self.ballot, value }));
         self.commanders.insert(slot, Commander::default());
         out.broadcast(ctx.config.acceptors_of(ctx.me), &message);
     }

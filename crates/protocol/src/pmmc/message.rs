@@ -1,8 +1,8 @@
 //! The messages of Paxos Made Moderately Complex.
 
 use super::Pvalues;
-use crate::protocol::store::Store;
-use crate::protocol::{Ballot, Content, Map, MessageKind, NodeId, ProtocolMessage, Sequence, Value};
+use crate::store::Store;
+use crate::{Ballot, Content, Map, MessageKind, NodeId, ProtocolMessage, Sequence, Value};
 
 /// A command ⟨κ, cid, operation⟩: the client, its sequence number and the operation's name. The cluster settings map
 /// names to operations.
@@ -31,7 +31,7 @@ impl Command {
         self.value.as_str() == Self::NOTHING && self.value.request_id().is_none()
     }
 
-    pub(crate) const NOTHING: &str = "no-op";
+    pub const NOTHING: &str = "no-op";
 }
 
 /// A replica's state, sent to another replica that has fallen behind.

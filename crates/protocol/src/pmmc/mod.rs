@@ -120,7 +120,7 @@ pub struct Config {
     /// Deliberate bug: replicas compare commands by their text, or by their client's highest executed number.
     merges_commands: bool,
     /// Deliberate bug: a replica answers a client's `Get` from its own state, which may be stale.
-    pub(crate) reads_locally: bool,
+    pub reads_locally: bool,
 }
 
 /// The condition on which an acceptor accepts a pvalue.
@@ -220,7 +220,7 @@ impl Config {
     }
 
     /// Whether an operation asks for a configuration that does not exist. Its result is then `no`.
-    pub(crate) fn refuses(&self, operation: &store::Operation) -> bool {
+    pub fn refuses(&self, operation: &store::Operation) -> bool {
         matches!(operation, store::Operation::Reconfigure(number) if !(1..=self.configurations).contains(number))
     }
 

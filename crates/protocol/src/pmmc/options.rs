@@ -1,10 +1,10 @@
 //! Parsing and formatting of the settings.
 
 use super::{Answers, Config, ElectionPolicy, Guard};
-use crate::protocol::SettingError;
-use crate::protocol::settings::{NO_YES, is_majority, option};
-use crate::protocol::store::Application;
-use crate::protocol::synod::Adoption;
+use crate::SettingError;
+use crate::settings::{NO_YES, is_majority, option};
+use crate::store::Application;
+use crate::synod::Adoption;
 use strum::{EnumString, IntoStaticStr, VariantArray};
 
 const ANSWERS_OF: [Answers; 3] = [Answers::Matching, Answers::Any, Answers::Command];
@@ -21,7 +21,7 @@ const OPERATIONS_MAX: usize = 400;
 /// A setting with a fixed list of options. Links depend on the order of the settings and of their options.
 #[derive(Clone, Copy, EnumString, IntoStaticStr, VariantArray)]
 #[strum(serialize_all = "kebab-case")]
-pub(super) enum Choice {
+pub enum Choice {
     Application = 0,
     #[strum(serialize = "office")]
     ElectionPolicy = 1,

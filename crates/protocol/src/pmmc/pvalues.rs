@@ -2,7 +2,7 @@
 //! promise carries the whole set.
 
 use super::Command;
-use crate::protocol::{Ballot, Proposal, Slots};
+use crate::{Ballot, Proposal, Slots};
 
 /// A ballot and a command accepted for a slot.
 #[derive(Clone, Debug, PartialEq, Eq, PartialOrd, Ord, Hash)]

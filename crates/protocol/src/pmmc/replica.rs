@@ -2,8 +2,8 @@
 
 use super::acceptor::SHOWN_MAX;
 use super::{Command, Config, Context, Logged, Message, Out, Rule, Snapshot, field};
-use crate::protocol::store::{Application, Operation, Store};
-use crate::protocol::{
+use crate::store::{Application, Operation, Store};
+use crate::{
     Act, Ballot, Bug, Cluster, Field, FieldKey, FieldValue, Map, NodeId, Observation, Role, Sequence,
     SlotEntry, Timer, Value,
 };

@@ -1,6 +1,6 @@
 //! The rules, which handlers report to explain each step.
 
-use crate::protocol::{Ballot, NodeId, Value};
+use crate::{Ballot, NodeId, Value};
 
 rules! {
     /// A client sends a command to all replicas.

@@ -1,8 +1,8 @@
 //! The state of a leader's scout and commanders (paper, figure 6).
 
 use super::{Command, Config, Logged, Out, Pvalues, Vote};
-use crate::protocol::synod::Adoption;
-use crate::protocol::{Bug, NodeId, NodeSet};
+use crate::synod::Adoption;
+use crate::{Bug, NodeId, NodeSet};
 
 /// The replies that a commander counts towards its quorum.
 #[derive(Clone, Copy, Debug, PartialEq, Eq, Hash)]

@@ -2,7 +2,7 @@
 //! because each has a sequence number or a unique name.
 
 use super::{Context, Entry, Message, Out, Rule, Server, State};
-use crate::protocol::{NodeId, Observation, Timer, Value};
+use crate::{NodeId, Observation, Timer, Value};
 
 /// A client with at most one pending command.
 #[derive(Clone, Debug, Default, PartialEq, Eq, Hash)]

@@ -1,8 +1,8 @@
 //! Raft's clusters and their settings, including the deliberate bugs.
 
-use crate::protocol::errata::Erratum;
-use crate::protocol::settings::option;
-use crate::protocol::{
+use crate::errata::Erratum;
+use crate::settings::option;
+use crate::{
     Cluster, ConfigError, ConfigWarning, MessageKind, NodeId, Numbering, Premise, Quorums, Role, Set,
     SettingError, Timer, Value,
 };
@@ -18,7 +18,7 @@ const TIMEOUTS: [&str; 2] = ["random", "equal"];
 
 /// A departure from Figure 2.
 #[derive(Clone, Copy, Debug, PartialEq, Eq, PartialOrd, Ord, Hash)]
-pub(crate) enum Bug {
+pub enum Bug {
     /// A leader commits an entry of an earlier term by counting its replicas.
     CommitsOldTerms,
     /// A voter ignores the candidate's log.
@@ -45,36 +45,36 @@ const RULES: [(&str, &[&str], &[Bug]); 5] = [
 /// A Raft cluster. The servers have the lower ids.
 #[derive(Clone, Debug, PartialEq, Eq, Hash)]
 pub struct Config {
-    pub(crate) servers: u8,
-    pub(crate) clients: u8,
+    pub servers: u8,
+    pub clients: u8,
     /// The number of commands that each client generates.
-    pub(crate) requests: u32,
+    pub requests: u32,
     /// Whether S1 has already won term 1.
-    pub(crate) begins_led: bool,
+    pub begins_led: bool,
     /// The maximum number of entries in an `AppendEntries` call.
-    pub(crate) batch: u8,
+    pub batch: u8,
     has_equal_timeouts: bool,
     bugs: Set<Bug>,
     remembers_start: bool,
 }
 
 impl Config {
-    pub(crate) const SERVERS_MAX: usize = SERVERS.len();
+    pub const SERVERS_MAX: usize = SERVERS.len();
 
     /// The default cluster, if `key` names this protocol.
     pub fn usual(key: &str) -> Option<Self> {
         (key == KEY).then(Config::default)
     }
 
-    pub(crate) fn has(&self, bug: Bug) -> bool {
+    pub fn has(&self, bug: Bug) -> bool {
         self.bugs.contains(&bug)
     }
 
-    pub(crate) fn majority(&self) -> u32 {
+    pub fn majority(&self) -> u32 {
         u32::from(self.servers) / 2 + 1
     }
 
-    pub(crate) fn server_ids(&self) -> impl Iterator<Item = NodeId> + use<> {
+    pub fn server_ids(&self) -> impl Iterator<Item = NodeId> + use<> {
         (0..self.servers).map(NodeId)
     }
 

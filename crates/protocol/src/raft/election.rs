@@ -2,7 +2,7 @@
 
 use super::server::{ELECTION_TIMER, Progress};
 use super::{Body, Bug, Context, EntryId, Out, Rule, Server, State};
-use crate::protocol::{self, NodeId, NodeSet, Observation};
+use crate::{NodeId, NodeSet, Observation};
 
 impl Server {
     /// §5.2: on an election timeout, a server starts a new term, votes for itself and requests votes.
@@ -37,7 +37,7 @@ impl Server {
         let vote_granted = refusal.is_none();
         let is_free = self.voted_for.is_none_or(|other| other == candidate);
         if is_free && vote_granted != (last_log >= self.log.last()) {
-            out.bug(protocol::Bug::MisjudgesLog);
+            out.bug(crate::Bug::MisjudgesLog);
         }
         if vote_granted {
             self.voted_for = Some(candidate);

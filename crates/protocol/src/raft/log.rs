@@ -1,13 +1,13 @@
 //! A server's log.
 
-use crate::protocol::{Chunks, NodeId, Value, saturating_u32};
+use crate::{Chunks, NodeId, Value, saturating_u32};
 
-pub(crate) type Term = u32;
+pub type Term = u32;
 /// A position in a log. The first entry has index 1.
-pub(crate) type Index = u32;
+pub type Index = u32;
 
 #[derive(Clone, Debug, PartialEq, Eq, PartialOrd, Ord, Hash)]
-pub(crate) struct Entry {
+pub struct Entry {
     /// The term of the leader that created the entry.
     pub term: Term,
     pub command: Value,
@@ -17,13 +17,13 @@ pub(crate) struct Entry {
 
 /// Identifies an entry. Of two logs, the one whose last entry is greater is more up-to-date (§5.4.1).
 #[derive(Clone, Copy, Debug, PartialEq, Eq, PartialOrd, Ord, Hash)]
-pub(crate) struct EntryId {
+pub struct EntryId {
     pub term: Term,
     pub index: Index,
 }
 
 #[derive(Clone, Debug, Default, PartialEq, Eq, Hash)]
-pub(crate) struct Log(Chunks<Entry, 16>);
+pub struct Log(Chunks<Entry, 16>);
 
 impl Log {
     pub fn get(&self, index: Index) -> Option<&Entry> {

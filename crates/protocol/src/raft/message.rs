@@ -1,9 +1,7 @@
 //! Raft's two RPCs and their replies, and the messages of clients.
 
 use super::{Entry, EntryId, Index, Term};
-use crate::protocol::{
-    Ballot, Content, Detail, Fact, MessageKind, NodeId, ProtocolMessage, Value, saturating_u32,
-};
+use crate::{Ballot, Content, Detail, Fact, MessageKind, NodeId, ProtocolMessage, Value, saturating_u32};
 
 /// A message of Raft.
 #[derive(Clone, Debug, PartialEq, Eq, PartialOrd, Ord, Hash)]
@@ -22,15 +20,15 @@ pub enum Message {
 #[derive(Clone, Debug, PartialEq, Eq, PartialOrd, Ord, Hash)]
 pub struct Rpc {
     /// The sender's current term.
-    pub(crate) term: Term,
+    pub term: Term,
     /// The `candidateId` or `leaderId` of the call.
     pub(crate) caller: NodeId,
-    pub(crate) body: Body,
+    pub body: Body,
 }
 
 /// The network does not pair a reply with its call, so `AppendReply` repeats what the leader needs to know of it.
 #[derive(Clone, Debug, PartialEq, Eq, PartialOrd, Ord, Hash)]
-pub(crate) enum Body {
+pub enum Body {
     RequestVote { last_log: EntryId },
     VoteReply { vote_granted: bool },
     AppendEntries { prev_log: EntryId, entries: Vec<Entry>, leader_commit: Index },

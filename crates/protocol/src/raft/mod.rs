@@ -26,17 +26,17 @@ pub use message::Message;
 pub use node::Node;
 pub use rule::Rule;
 
-pub(crate) use cluster::Bug;
-pub(crate) use log::{Entry, EntryId, Index, Log, Term};
-pub(crate) use message::{Body, Rpc};
-pub(crate) use server::{Server, State};
+pub use cluster::Bug;
+pub use log::{Entry, EntryId, Index, Log, Term};
+pub use message::{Body, Rpc};
+pub use server::{Server, State};
 
 type Context<'a> = super::Context<'a, Config>;
 type Out = super::Out<Message, Rule>;
 
 impl Server {
     /// Returns a node as a Raft server, if it is one.
-    pub(crate) fn of(node: &super::Node) -> Option<&Server> {
+    pub fn of(node: &super::Node) -> Option<&Server> {
         match node {
             super::Node::Raft(node) => node.server(),
             _ => None,
@@ -46,7 +46,7 @@ impl Server {
 
 impl Rule {
     /// Returns a rule as one of Raft's, if it is one.
-    pub(crate) fn of(rule: &super::Rule) -> Option<&Rule> {
+    pub fn of(rule: &super::Rule) -> Option<&Rule> {
         match rule {
             super::Rule::Raft(rule) => Some(rule),
             _ => None,

@@ -3,10 +3,10 @@
 use super::client::Client;
 use super::server::{ELECTION_TIMER, Progress};
 use super::{Bug, Config, Context, Message, Out, Rule, Server, State};
-use crate::protocol::log_entry::{Entry, Status};
-use crate::protocol::{
-    self, Act, Actor, Ballot, Cluster, Count, Field, FieldKey, FieldValue, NodeId, NodeSet, Observation,
-    Phase, Proposal, Sequence, SlotEntry, Timer, Value,
+use crate::log_entry::{Entry, Status};
+use crate::{
+    Act, Actor, Ballot, Cluster, Count, Field, FieldKey, FieldValue, NodeId, NodeSet, Observation, Phase,
+    Proposal, Sequence, SlotEntry, Timer, Value,
 };
 
 /// A node of a Raft cluster.
@@ -43,12 +43,12 @@ impl Node {
             .collect()
     }
 
-    pub(crate) fn server(&self) -> Option<&Server> {
+    pub fn server(&self) -> Option<&Server> {
         if let Node::Server(server) = self { Some(server) } else { None }
     }
 
     /// The command that a client waits for.
-    pub(crate) fn awaited(&self) -> Option<&Value> {
+    pub fn awaited(&self) -> Option<&Value> {
         if let Node::Client(client) = self { client.waits_for.as_ref() } else { None }
     }
 }
@@ -187,9 +187,9 @@ impl Actor for Node {
         Some(Entry::new(status, &value).at(ballot))
     }
 
-    fn bugs_in_crash(&self, ctx: Context<'_>) -> Vec<protocol::Bug> {
+    fn bugs_in_crash(&self, ctx: Context<'_>) -> Vec<crate::Bug> {
         let has_voted = self.server().is_some_and(|server| server.voted_for.is_some());
-        Vec::from_iter((has_voted && ctx.config.has(Bug::ForgetsVote)).then_some(protocol::Bug::ForgetsVote))
+        Vec::from_iter((has_voted && ctx.config.has(Bug::ForgetsVote)).then_some(crate::Bug::ForgetsVote))
     }
 
     fn unanswered_request(&self) -> Option<&Value> {

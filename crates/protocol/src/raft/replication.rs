@@ -2,7 +2,7 @@
 
 use super::server::Progress;
 use super::{Body, Bug, Context, Entry, EntryId, Index, Out, Rule, Server, State};
-use crate::protocol::{self, NodeId, Observation, Proposal, Timer, saturating_u32};
+use crate::{NodeId, Observation, Proposal, Timer, saturating_u32};
 
 /// The leader's side.
 impl Server {
@@ -96,7 +96,7 @@ impl Server {
         if term == self.current_term {
             out.rule(Rule::Commit { index });
         } else if ctx.config.has(Bug::CommitsOldTerms) {
-            out.bug(protocol::Bug::LearnsEarly);
+            out.bug(crate::Bug::LearnsEarly);
             out.rule(Rule::CommitOldTerm { index, term });
         } else {
             return out.rule(Rule::WaitForOwnTerm { index, term, current: self.current_term });
@@ -159,7 +159,7 @@ impl Server {
                 Rule::DeleteConflict { index }
             });
             if new.is_empty() {
-                out.bug(protocol::Bug::DestroysEntry);
+                out.bug(crate::Bug::DestroysEntry);
             }
             self.log.delete_from(index);
         }

@@ -1,6 +1,6 @@
 //! The rules that Raft's handlers report.
 
-use crate::protocol::{NodeId, Value};
+use crate::{NodeId, Value};
 
 rules! {
     /// A message has a higher term.

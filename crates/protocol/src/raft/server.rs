@@ -1,7 +1,7 @@
 //! A server's state, and the rules that apply to all servers.
 
 use super::{Body, Bug, Context, Index, Log, Message, Out, Rpc, Rule, Term};
-use crate::protocol::{Ballot, Map, NodeId, NodeSet, Sequence, Timer};
+use crate::{Ballot, Map, NodeId, NodeSet, Sequence, Timer};
 
 pub(super) const ELECTION_TIMER: Timer = Timer::Detector;
 
@@ -9,19 +9,19 @@ pub(super) const ELECTION_TIMER: Timer = Timer::Detector;
 #[derive(Clone, Debug, Default, PartialEq, Eq, Hash)]
 pub struct Server {
     // Persistent state.
-    pub(crate) current_term: Term,
-    pub(crate) voted_for: Option<NodeId>,
-    pub(crate) log: Log,
+    pub current_term: Term,
+    pub voted_for: Option<NodeId>,
+    pub log: Log,
     // Volatile state.
-    pub(crate) state: State,
-    pub(crate) commit_index: Index,
-    pub(crate) last_applied: Index,
+    pub state: State,
+    pub commit_index: Index,
+    pub last_applied: Index,
     /// The state machine: the commands applied so far.
-    pub(crate) applied: Sequence,
+    pub applied: Sequence,
 }
 
 #[derive(Clone, Debug, PartialEq, Eq, Hash)]
-pub(crate) enum State {
+pub enum State {
     Follower { leader: Option<NodeId> },
     Candidate { votes: NodeSet },
     Leader { followers: Map<NodeId, Progress> },
@@ -35,7 +35,7 @@ impl Default for State {
 
 /// What a leader knows about a follower's log.
 #[derive(Clone, Copy, Debug, PartialEq, Eq, Hash)]
-pub(crate) struct Progress {
+pub struct Progress {
     /// The next entry to send.
     pub next_index: Index,
     /// The highest entry known to be replicated.
@@ -43,7 +43,7 @@ pub(crate) struct Progress {
 }
 
 impl Server {
-    pub(crate) fn is_leader(&self) -> bool {
+    pub fn is_leader(&self) -> bool {
         matches!(self.state, State::Leader { .. })
     }
 
@@ -94,10 +94,10 @@ impl Server {
         let ballot = Ballot { round: rpc.term, proposer: ctx.me };
         match (&rpc.body, &self.state) {
             (Body::VoteReply { vote_granted: true }, State::Candidate { .. }) => {
-                out.bug(crate::protocol::Bug::CountsOtherPromise(ballot));
+                out.bug(crate::Bug::CountsOtherPromise(ballot));
             }
             (Body::AppendReply { .. }, State::Leader { .. }) => {
-                out.bug(crate::protocol::Bug::CountsOtherVote(ballot));
+                out.bug(crate::Bug::CountsOtherVote(ballot));
             }
             _ => {}
         }

@@ -3,7 +3,7 @@
 use super::cluster::Size;
 use super::message::Payload;
 use super::{Data, Handler, Message, ScriptError};
-use crate::protocol::{NodeId, Role, Value};
+use crate::{NodeId, Role, Value};
 use foldhash::quality::FixedState;
 use std::collections::BTreeMap;
 use std::hash::{BuildHasher, Hash, Hasher};
@@ -11,7 +11,7 @@ use std::rc::Rc;
 
 /// The fields of a node's `this`. They are hashed only once.
 #[derive(Clone, Debug, PartialEq, Eq)]
-pub(super) struct State {
+pub struct State {
     fingerprint: u64,
     pub fields: BTreeMap<String, Data>,
 }
@@ -34,7 +34,7 @@ pub(super) fn fingerprint(value: &impl Hash) -> u64 {
 
 /// Everything that a handler's result depends on.
 #[derive(Clone, Debug, PartialEq, Eq, Hash)]
-pub(super) struct Call {
+pub struct Call {
     pub size: Size,
     /// `None` when the initial state is asked for.
     pub state: Option<Rc<State>>,
@@ -42,7 +42,7 @@ pub(super) struct Call {
 }
 
 #[derive(Clone, Debug, PartialEq, Eq, Hash)]
-pub(super) enum Input {
+pub enum Input {
     Start(Role),
     Propose(u32, Value),
     Message(NodeId, Message),
@@ -79,7 +79,7 @@ impl Call {
 
 /// The result of a call.
 #[derive(Debug)]
-pub(super) struct Reaction {
+pub struct Reaction {
     /// The new state. After an error, the effects are discarded.
     pub state: Result<Rc<State>, Rc<ScriptError>>,
     pub effects: Vec<Effect>,
@@ -106,7 +106,7 @@ impl Reaction {
 }
 
 #[derive(Debug, Hash)]
-pub(super) enum Effect {
+pub enum Effect {
     Send(NodeId, Message),
     Decide(Value),
 }

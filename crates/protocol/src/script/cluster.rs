@@ -1,7 +1,7 @@
 //! The cluster that runs a script, and its textual settings.
 
 use super::{LabStage, Program, limits};
-use crate::protocol::{
+use crate::{
     Act, Ballot, Cluster, ConfigError, ConfigWarning, MessageKind, NodeId, Numbering, Quorums, Role,
     SettingError, Value,
 };
@@ -21,7 +21,7 @@ pub struct Config {
 
 /// The number of nodes in each role. Proposers have the lower ids.
 #[derive(Clone, Copy, Debug, PartialEq, Eq, Hash, serde::Serialize, serde::Deserialize)]
-pub(super) struct Size {
+pub struct Size {
     pub proposers: u8,
     pub acceptors: u8,
 }
@@ -75,18 +75,18 @@ impl Config {
 
     /// Returns the cluster with other numbers of nodes.
     #[must_use]
-    pub(crate) fn resized(&self, proposers: u8, acceptors: u8) -> Self {
+    pub fn resized(&self, proposers: u8, acceptors: u8) -> Self {
         Config { size: Size { proposers, acceptors }, ..self.clone() }
     }
 
     /// Returns the cluster with another one's code.
     #[must_use]
-    pub(crate) fn with_program_of(&self, other: &Config) -> Self {
+    pub fn with_program_of(&self, other: &Config) -> Self {
         Config { size: self.size, ..other.clone() }
     }
 
     /// Returns the cluster with code that keeps no history, if this code does. See [`Program::without_history`].
-    pub(crate) fn without_history(&self) -> Option<Self> {
+    pub fn without_history(&self) -> Option<Self> {
         Some(Config { program: Rc::new(self.program.without_history()?), ..self.clone() })
     }
 
@@ -95,7 +95,7 @@ impl Config {
     }
 
     /// Returns a proposer's lowest ballot that is not below `lowest`.
-    pub(crate) fn round_from(&self, proposer: NodeId, lowest: u32) -> u32 {
+    pub fn round_from(&self, proposer: NodeId, lowest: u32) -> u32 {
         let mut rounds = lowest..lowest + u32::from(self.size.proposers);
         rounds.find(|&round| self.size.ballot(round).proposer == proposer).expect("ballots are dealt in turn")
     }

@@ -1,6 +1,6 @@
 //! The plain data that a script's state and messages consist of.
 
-use crate::protocol::Value;
+use crate::Value;
 use std::collections::BTreeMap;
 use std::fmt;
 
@@ -25,7 +25,7 @@ pub enum Data {
 
 impl Data {
     /// Returns the data as a value for consensus. Anything but a short string is named by its abbreviated source.
-    pub(super) fn to_value(&self) -> Value {
+    pub fn to_value(&self) -> Value {
         match self {
             Data::Text(text) if Value::new(text).is_sound() => Value::new(text),
             _ => Value::new(&shortened(&self.to_string(), Value::LENGTH_MAX)),
@@ -54,7 +54,7 @@ impl Data {
 }
 
 /// Returns one line of at most `length` characters.
-pub(crate) fn shortened(text: &str, length: usize) -> String {
+pub fn shortened(text: &str, length: usize) -> String {
     let line = text.chars().map(|c| if c.is_control() { ' ' } else { c });
     if text.chars().count() > length {
         line.take(length - 1).chain(['…']).collect()

@@ -1,7 +1,7 @@
-//! The errors in a script. `text/script.rs` words them for a student.
+//! The errors in a script. The crate `text` words them for a student.
 
 use super::Handler;
-use crate::protocol::MessageKind;
+use crate::MessageKind;
 
 /// An error in a student's code.
 #[derive(Clone, Debug, PartialEq, Eq, Hash, serde::Serialize, serde::Deserialize)]
@@ -15,7 +15,7 @@ pub struct ScriptError {
 }
 
 impl ScriptError {
-    pub(super) fn at(line: Option<u32>, cause: Cause) -> Self {
+    pub fn at(line: Option<u32>, cause: Cause) -> Self {
         ScriptError { line, supplied: None, cause }
     }
 
@@ -155,7 +155,7 @@ pub enum PythonHabit {
 }
 
 /// A change to a variable that holds a copy of a node's state, and is not stored afterwards. The code still runs.
-#[derive(Clone, Debug, PartialEq, Eq)]
+#[derive(Clone, Debug, PartialEq, Eq, serde::Serialize, serde::Deserialize)]
 pub struct LostChange {
     /// The line of the change, from 1.
     pub line: u32,
@@ -164,7 +164,7 @@ pub struct LostChange {
 }
 
 /// A field that is assigned but never read, and whose name is close to that of another field. The code still runs.
-#[derive(Clone, Debug, PartialEq, Eq)]
+#[derive(Clone, Debug, PartialEq, Eq, serde::Serialize, serde::Deserialize)]
 pub struct Misspelling {
     /// The line of the assignment, from 1.
     pub line: u32,

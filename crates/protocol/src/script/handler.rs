@@ -1,6 +1,6 @@
 //! The functions that a script defines.
 
-use crate::protocol::Role;
+use crate::Role;
 use strum::{IntoStaticStr, VariantArray};
 
 /// A function that the host calls.
@@ -64,12 +64,12 @@ impl Handler {
     }
 
     /// Whether a program may leave the function out. Its messages are then ignored.
-    pub(crate) fn is_optional(self) -> bool {
+    pub fn is_optional(self) -> bool {
         self == Handler::OnReject
     }
 
     /// The function that returns a role's initial state.
-    pub(super) fn constructor(role: Role) -> Self {
+    pub fn constructor(role: Role) -> Self {
         if role == Role::Acceptor { Handler::Acceptor } else { Handler::Proposer }
     }
 }

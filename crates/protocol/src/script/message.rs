@@ -1,7 +1,7 @@
 //! The messages that scripts exchange.
 
 use super::{Data, Handler};
-use crate::protocol::{Ballot, Content, MessageKind, Proposal, ProtocolMessage, synod};
+use crate::{Ballot, Content, MessageKind, Proposal, ProtocolMessage, synod};
 use std::rc::Rc;
 
 /// A message of a script. The receiver gets exactly what the sender put in.
@@ -10,7 +10,7 @@ pub struct Message(Rc<(synod::Message, Payload)>);
 
 /// A message as the script built it.
 #[derive(Clone, Debug, PartialEq, Eq, PartialOrd, Ord, Hash, serde::Serialize, serde::Deserialize)]
-pub(super) enum Payload {
+pub enum Payload {
     Prepare { ballot: u32 },
     Promise { ballot: u32, voted: Data, value: Data },
     Accept { ballot: u32, value: Data },
@@ -42,7 +42,7 @@ impl Payload {
 
 impl Message {
     /// Creates a message. `owned` adds to a ballot's number the proposer that it belongs to.
-    pub(super) fn new(payload: Payload, owned: impl Fn(u32) -> Ballot) -> Self {
+    pub fn new(payload: Payload, owned: impl Fn(u32) -> Ballot) -> Self {
         let proposal = |ballot, value: &Data| Proposal { ballot: owned(ballot), value: value.to_value() };
         let meaning = match &payload {
             Payload::Prepare { ballot } => synod::Message::Prepare(owned(*ballot)),

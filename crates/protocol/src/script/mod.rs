@@ -3,26 +3,24 @@
 //!
 //! The host assigns ballots, routes messages and keeps `this.disk` across a crash. It judges the code only by what it
 //! sends and decides.
-#![cfg_attr(not(feature = "full"), expect(dead_code, reason = "the interpreter is missing"))]
 
 mod call;
 mod cluster;
 mod data;
 mod error;
 mod handler;
-#[cfg_attr(not(feature = "full"), path = "no_interpreter.rs")]
-mod interpreter;
+pub mod interpreter;
 mod message;
 mod node;
 mod program;
-pub(crate) mod remote;
+pub mod remote;
 mod rule;
 mod stage;
 mod wire;
 
 pub use cluster::Config;
 pub use data::Data;
-pub(crate) use data::shortened;
+pub use data::shortened;
 pub use error::{Cause, Misspelling, ScriptError};
 pub use error::{LostChange, PythonHabit};
 pub use handler::Handler;
@@ -55,6 +53,3 @@ pub mod limits {
     /// The printed lines that are kept of one step.
     pub const PRINTS: usize = 4;
 }
-
-/// The first page of `cargo xtask serve` has none.
-pub(crate) const HAS_INTERPRETER: bool = cfg!(feature = "full");

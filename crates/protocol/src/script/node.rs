@@ -3,15 +3,15 @@
 use super::call::{Call, Effect, Input, Reaction, State, fingerprint};
 use super::message::Payload;
 use super::{Config, Data, Message, Rule, ScriptError};
-use crate::protocol::{
-    self, Act, Actor, Ballot, Cluster, Field, FieldKey, FieldValue, MessageKind, NodeId, Observation, Phase,
+use crate::{
+    Act, Actor, Ballot, Cluster, Field, FieldKey, FieldValue, MessageKind, NodeId, Observation, Phase,
     Proposal, ProtocolMessage, Role, Value, synod,
 };
 use std::collections::BTreeMap;
 use std::rc::Rc;
 
-type Context<'a> = protocol::Context<'a, Config>;
-type Out = protocol::Out<Message, Rule>;
+type Context<'a> = crate::Context<'a, Config>;
+type Out = crate::Out<Message, Rule>;
 
 /// The field of `this` that survives a crash.
 pub(super) const DISK: &str = "disk";
@@ -92,17 +92,17 @@ impl Node {
     }
 
     /// Whether the script's state is the same as in `other`.
-    pub(crate) fn has_state_of(&self, other: &Node) -> bool {
+    pub fn has_state_of(&self, other: &Node) -> bool {
         self.state == other.state
     }
 
     /// The lines of the student's code that this input runs. Empty if a supplied handler takes it.
-    pub fn lines(&self, context: Context<'_>, input: &protocol::Input<'_>) -> Vec<u32> {
+    pub fn lines(&self, context: Context<'_>, input: &crate::Input<'_>) -> Vec<u32> {
         let input = match *input {
-            protocol::Input::Act(Act::Prepare { round }) => {
+            crate::Input::Act(Act::Prepare { round }) => {
                 Input::Propose(round, context.config.value_of(context.me).clone())
             }
-            protocol::Input::Message(from, protocol::Message::Script(message)) => {
+            crate::Input::Message(from, crate::Message::Script(message)) => {
                 Input::Message(from, message.clone())
             }
             _ => return Vec::new(),
@@ -112,7 +112,7 @@ impl Node {
 
     /// Tries the inputs with which a ballot from this round up can first reach the node. Returns a fingerprint of what the
     /// node would send and decide, and one of its resulting states.
-    pub(crate) fn try_ballot(&self, context: Context<'_>, round: u32) -> (u64, u64) {
+    pub fn try_ballot(&self, context: Context<'_>, round: u32) -> (u64, u64) {
         let config = context.config;
         let inputs = Self::first_inputs(context, round);
         let reactions = inputs.map(|input| self.react(config, input?));

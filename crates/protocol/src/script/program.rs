@@ -1,9 +1,9 @@
 //! A student's code, compiled on first use, with a cache of its handlers' results.
 
 use super::call::{Call, Reaction, State, fingerprint};
-use super::interpreter::Script;
+use super::interpreter::{self, Analysis, Compiled, Script};
 use super::node::DISK;
-use super::{Cause, Data, LabStage, LostChange, Misspelling, ScriptError, limits, remote};
+use super::{Data, LabStage, LostChange, Misspelling, ScriptError, remote};
 use std::cell::{Cell, OnceCell, RefCell};
 use std::collections::{BTreeMap, BTreeSet};
 use std::fmt;
@@ -19,7 +19,9 @@ const CALL_COST: usize = 10;
 pub struct Program {
     source: String,
     stage: LabStage,
-    script: OnceCell<Result<Script, ScriptError>>,
+    script: OnceCell<Compiled>,
+    /// The page gets this from its worker, and never compiles the script.
+    analysis: OnceCell<Result<Analysis, ScriptError>>,
     cache: RefCell<Cache>,
     /// The fields that are cleared after every step.
     forgotten: BTreeSet<String>,
@@ -48,6 +50,7 @@ impl Program {
             source: source.replace("\r\n", "\n").replace('\r', "\n"),
             stage,
             script: OnceCell::new(),
+            analysis: OnceCell::new(),
             cache: RefCell::default(),
             forgotten: BTreeSet::new(),
             usage: Rc::default(),
@@ -66,17 +69,17 @@ impl Program {
 
     /// The error that keeps the code from running at all, if any.
     pub fn error(&self) -> Option<&ScriptError> {
-        self.script().err()
+        self.analyse()?.as_ref().err()
     }
 
     /// The fields that are probably misspelt where they are assigned.
     pub fn misspellings(&self) -> &[Misspelling] {
-        self.script().map_or_default(Script::misspellings)
+        self.analysis().map_or_default(|analysis| &analysis.misspellings[..])
     }
 
     /// The changes that go to a copy of the state.
-    pub(crate) fn lost_changes(&self) -> &[LostChange] {
-        self.script().map_or_default(Script::lost_changes)
+    pub fn lost_changes(&self) -> &[LostChange] {
+        self.analysis().map_or_default(|analysis| &analysis.lost_changes[..])
     }
 
     /// Returns a program that sends the same messages but has fewer states, because it clears the fields that only
@@ -97,13 +100,13 @@ impl Program {
     }
 
     /// The work of those calls, in operations. It is a deterministic measure of their time.
-    pub(crate) fn work(&self) -> u64 {
+    pub fn work(&self) -> u64 {
         self.usage.work.get()
     }
 
     /// Returns a map's fields in the order of the literal that resembles it most. Any others follow by name.
     pub(super) fn in_source_order<'a>(&self, map: &'a BTreeMap<String, Data>) -> Vec<(&'a String, &'a Data)> {
-        let literals = self.script().map_or_default(Script::literals);
+        let literals = self.analysis().map_or_default(|analysis| &analysis.literals[..]);
         let shared = |keys: &&Vec<String>| keys.iter().filter(|key| map.contains_key(*key)).count();
         let keys = literals.iter().rev().max_by_key(shared).map_or_default(Vec::as_slice);
         let mut fields: Vec<_> = map.iter().collect();
@@ -111,14 +114,22 @@ impl Program {
         fields
     }
 
-    fn script(&self) -> Result<&Script, &ScriptError> {
-        let compile = || {
-            if self.source.len() > limits::SOURCE {
-                return Err(ScriptError::at(None, Cause::TooLong));
-            }
-            Script::compile(&self.source, self.stage)
-        };
-        self.script.get_or_init(compile).as_ref()
+    fn script(&self) -> Result<&dyn Script, &ScriptError> {
+        self.script.get_or_init(|| interpreter::compile(&self.source, self.stage)).as_deref()
+    }
+
+    /// Returns `None` if the worker has yet to compile the code.
+    pub(super) fn analyse(&self) -> Option<&Result<Analysis, ScriptError>> {
+        if self.analysis.get().is_none() {
+            let compile = || self.script().map(Script::analysis).map_err(ScriptError::clone);
+            let analysis = remote::analysis(self, compile)?;
+            self.analysis.get_or_init(|| analysis);
+        }
+        self.analysis.get()
+    }
+
+    fn analysis(&self) -> Option<&Analysis> {
+        self.analyse()?.as_ref().ok()
     }
 
     /// Returns the result of a call, from the cache if possible.
@@ -128,9 +139,12 @@ impl Program {
         if let Some((_, reaction)) = cache.reactions.get(&key).filter(|(known, _)| *known == call) {
             return Rc::clone(reaction);
         }
-        let reaction = match self.script() {
-            Ok(script) => remote::reaction(self, &call, || script.run(&call)),
-            Err(error) => Some(Reaction::failure(error.clone())),
+        let failure = |error: &ScriptError| Reaction::failure(error.clone());
+        let reaction = match self.error() {
+            None => remote::reaction(self, &call, || {
+                self.script().map_or_else(failure, |script| script.run(&call))
+            }),
+            Some(error) => Some(failure(error)),
         };
         // The attempt will be discarded, so its stand-in for the result must not be cached.
         let Some(mut reaction) = reaction else { return Rc::new(remote::stopped()) };

@@ -1,6 +1,6 @@
 //! What a script did in a step. The host cannot know why.
 
-use crate::protocol::{Ballot, Proposal, Value};
+use crate::{Ballot, Proposal, Value};
 
 rules! {
     /// The host gives a proposer a ballot and a value.

@@ -1,7 +1,7 @@
 //! The stages of the exercise. Links name a stage, so what it supplies must never change.
 
 use super::Handler;
-use crate::protocol::Role;
+use crate::Role;
 use serde::{Deserialize, Serialize};
 use strum::{EnumString, IntoStaticStr, VariantArray};
 
@@ -21,8 +21,8 @@ use strum::{EnumString, IntoStaticStr, VariantArray};
     EnumString,
     IntoStaticStr,
     VariantArray,
+    strum::VariantNames,
 )]
-#[cfg_attr(test, derive(strum::VariantNames))]
 #[strum(serialize_all = "kebab-case")]
 #[serde(rename_all = "kebab-case")]
 pub enum LabStage {
@@ -78,11 +78,11 @@ impl LabStage {
     /// The code that the stage starts with.
     pub fn starting_code(self) -> &'static str {
         match self {
-            LabStage::Promise => include_str!("../../../static/lab/promise.rhai"),
-            LabStage::Accept => include_str!("../../../static/lab/accept.rhai"),
-            LabStage::Choose => include_str!("../../../static/lab/choose.rhai"),
-            LabStage::Decide => include_str!("../../../static/lab/decide.rhai"),
-            LabStage::Crash => include_str!("../../../static/lab/crash.rhai"),
+            LabStage::Promise => include_str!("../../../../static/lab/promise.rhai"),
+            LabStage::Accept => include_str!("../../../../static/lab/accept.rhai"),
+            LabStage::Choose => include_str!("../../../../static/lab/choose.rhai"),
+            LabStage::Decide => include_str!("../../../../static/lab/decide.rhai"),
+            LabStage::Crash => include_str!("../../../../static/lab/crash.rhai"),
             LabStage::Whole => "",
         }
     }
@@ -95,7 +95,7 @@ impl LabStage {
                 Handler::all().find(|handler| function.contains(&format!("fn {}(", handler.name())));
             !self.supplies(handler.unwrap_or(Handler::OnPromise))
         };
-        let reference = include_str!("../../../static/lab/reference.rhai").replace('\r', "");
+        let reference = include_str!("../../../../static/lab/reference.rhai").replace('\r', "");
         reference.trim_end().split("\n\n").filter(is_needed).collect::<Vec<_>>().join("\n\n") + "\n"
     }
 }

@@ -4,17 +4,22 @@ use super::call::{Call, Effect, Input, Reaction, State};
 use super::cluster::Size;
 use super::message::Payload;
 use super::{Data, Message, Program, ScriptError};
-use crate::protocol::{NodeId, Role, Value};
+use crate::{NodeId, Role, Value};
 use serde::{Deserialize, Serialize};
 use std::collections::BTreeMap;
 use std::rc::Rc;
 
 type Fields = BTreeMap<String, Data>;
 
-#[derive(Debug, Serialize, Deserialize)]
-pub(super) struct EncodedCall {
+#[derive(Debug, PartialEq, Serialize, Deserialize)]
+pub(super) struct EncodedProgram {
     source: String,
     stage: String,
+}
+
+#[derive(Debug, Serialize, Deserialize)]
+pub(super) struct EncodedCall {
+    program: EncodedProgram,
     size: Size,
     state: Option<Fields>,
     input: EncodedInput,
@@ -48,6 +53,16 @@ fn message(payload: Payload, size: Size) -> Message {
     Message::new(payload, |round| size.ballot(round))
 }
 
+impl EncodedProgram {
+    pub fn new(program: &Program) -> Self {
+        EncodedProgram { source: program.source().to_owned(), stage: program.stage().key().to_owned() }
+    }
+
+    pub fn decode(&self) -> Option<Program> {
+        Some(Program::new(&self.source, self.stage.parse().ok()?))
+    }
+}
+
 impl EncodedCall {
     pub fn new(program: &Program, call: &Call) -> Self {
         let input = match &call.input {
@@ -57,8 +72,7 @@ impl EncodedCall {
             Input::Message(from, message) => EncodedInput::Message(from.0, message.payload().clone()),
         };
         EncodedCall {
-            source: program.source().to_owned(),
-            stage: program.stage().key().to_owned(),
+            program: EncodedProgram::new(program),
             size: call.size,
             state: call.state.as_ref().map(|state| state.fields.clone()),
             input,
@@ -72,8 +86,7 @@ impl EncodedCall {
             EncodedInput::Propose(ballot, value) => Input::Propose(ballot, Value::new(&value)),
             EncodedInput::Message(from, payload) => Input::Message(NodeId(from), message(payload, self.size)),
         };
-        let program = Program::new(&self.source, self.stage.parse().ok()?);
-        Some((program, Call { size: self.size, state: self.state.map(State::new), input }))
+        Some((self.program.decode()?, Call { size: self.size, state: self.state.map(State::new), input }))
     }
 }
 
@@ -113,7 +126,7 @@ impl EncodedReaction {
 }
 
 /// The comparison operators. An error refers to one of them.
-pub(super) const ORDERINGS: [&str; 4] = ["<", "<=", ">", ">="];
+pub const ORDERINGS: [&str; 4] = ["<", "<=", ">", ">="];
 
 pub(super) fn ordering<'de, D: serde::Deserializer<'de>>(input: D) -> Result<&'static str, D::Error> {
     let text = String::deserialize(input)?;

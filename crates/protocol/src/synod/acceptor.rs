@@ -1,7 +1,7 @@
 //! The acceptor of *Paxos Made Simple* §2.2. Deliberate bugs are in [`super::variants`].
 
 use super::{Config, Learning, Message, Out, Rejections, Rule};
-use crate::protocol::{Ballot, NodeId, Observation, Proposal};
+use crate::{Ballot, NodeId, Observation, Proposal};
 
 /// An acceptor. Both fields are on stable storage (§2.5), so a crash changes nothing.
 #[derive(Clone, Debug, Default, PartialEq, Eq, Hash)]

@@ -4,8 +4,8 @@ use super::{
     Accepting, Adoption, Config, Layout, Learning, Learns, ProposerConfig, Rejections, Setting, SettingKind,
     Switches,
 };
-use crate::protocol::settings::is_majority;
-use crate::protocol::{
+use crate::settings::is_majority;
+use crate::{
     Act, Cluster, ConfigError, ConfigWarning, Member, MessageKind, NodeId, Numbering, Premise, Quorums, Role,
     SettingError, Timer, Value,
 };
@@ -55,7 +55,7 @@ impl Config {
     }
 
     /// Names the proposers P1, P2, …, as the course does.
-    pub(crate) fn number_proposers(&mut self) {
+    pub fn number_proposers(&mut self) {
         for (number, proposer) in (1..).zip(&mut self.proposers) {
             proposer.name = format!("P{number}");
         }

@@ -1,9 +1,7 @@
 //! The cluster and the options of single-decree Paxos.
 
 use super::{ServerBallots, Setting, SettingKind, Switches};
-use crate::protocol::{
-    Ballot, ConfigError, ConfigWarning, Member, NodeId, NodeSet, Numbering, Value, is_plain,
-};
+use crate::{Ballot, ConfigError, ConfigWarning, Member, NodeId, NodeSet, Numbering, Value, is_plain};
 
 /// The cluster configuration for single-decree Paxos, including the decks' variants.
 #[derive(Clone, Debug, PartialEq, Eq, Hash)]
@@ -183,7 +181,7 @@ impl Config {
     }
 
     fn check_names_and_values(&self) -> Result<(), ConfigError> {
-        let names: crate::protocol::Set<&str> = self.names().collect();
+        let names: crate::Set<&str> = self.names().collect();
         if names.len() != self.size() || !names.iter().all(|name| is_plain(name)) {
             return Err(ConfigError::Names);
         }
@@ -197,7 +195,7 @@ impl Config {
     }
 
     fn sequences_are_disjoint(&self) -> bool {
-        let residues: crate::protocol::Set<u32> =
+        let residues: crate::Set<u32> =
             self.proposer_ids().map(|id| self.first_round(id) % self.stride()).collect();
         residues.len() == self.proposers.len()
     }
@@ -281,7 +279,7 @@ impl Config {
     }
 
     /// The round of a proposer's first ballot.
-    pub(crate) fn first_round(&self, proposer: NodeId) -> u32 {
+    pub fn first_round(&self, proposer: NodeId) -> u32 {
         self.proposers[proposer.index()].first
             + if self.has_interleaved_ballots() { u32::from(proposer.0) } else { 0 }
     }
@@ -303,7 +301,7 @@ impl Config {
     }
 
     /// Whether a round is in a proposer's sequence.
-    pub(crate) fn owns(&self, proposer: NodeId, round: u32) -> bool {
+    pub fn owns(&self, proposer: NodeId, round: u32) -> bool {
         self.next_round(proposer, round.saturating_sub(1)) == Some(round)
     }
 

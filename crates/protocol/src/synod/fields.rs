@@ -1,7 +1,7 @@
 //! The state of acceptors and proposers as named fields, for display.
 
 use super::{Acceptor, Config, Context, Proposer};
-use crate::protocol::{Ballot, Count, Field, FieldKey, FieldValue};
+use crate::{Ballot, Count, Field, FieldKey, FieldValue};
 
 impl Acceptor {
     pub(super) fn fields(&self, config: &Config) -> Vec<Field> {

@@ -1,9 +1,7 @@
 //! The learner, which finds out the chosen value (*Paxos Made Simple* §2.3).
 
 use super::{Choice, Config, Message, Out, Rule};
-use crate::protocol::{
-    Bug, Count, Field, FieldKey, FieldValue, Map, NodeId, NodeSet, Observation, Proposal, Value,
-};
+use crate::{Bug, Count, Field, FieldKey, FieldValue, Map, NodeId, NodeSet, Observation, Proposal, Value};
 
 /// A learner. It needs no stable storage because it can learn the value again after a crash.
 #[derive(Clone, Debug, Default, PartialEq, Eq, Hash)]

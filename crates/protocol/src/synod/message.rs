@@ -1,6 +1,6 @@
 //! The messages of single-decree Paxos (*Paxos Made Simple* §2.2, §2.3).
 
-use crate::protocol::{Ballot, Content, MessageKind, Proposal, ProtocolMessage};
+use crate::{Ballot, Content, MessageKind, Proposal, ProtocolMessage};
 
 /// A message of single-decree Paxos.
 #[derive(Clone, Debug, PartialEq, Eq, PartialOrd, Ord, Hash)]

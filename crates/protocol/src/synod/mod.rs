@@ -25,9 +25,9 @@ pub use message::Message;
 pub use proposer::Proposer;
 pub use rule::Rule;
 pub use server::Server;
-pub(crate) use settings::{Setting, SettingKind};
+pub use settings::{Setting, SettingKind};
 pub use switches::Switches;
-pub(crate) use switches::{
+pub use switches::{
     Accepting, BallotNotation, Choice, Counting, Learns, Promises, Proposes, Repeats, ServerBallots, Storage,
     Ties,
 };
@@ -74,12 +74,12 @@ impl Node {
     }
 
     /// Whether the node has a value to propose.
-    pub(crate) fn has_value(&self) -> bool {
+    pub fn has_value(&self) -> bool {
         self.proposer().is_some_and(|proposer| proposer.wants.is_some())
     }
 
     /// The allowed steps that [`Actor::acts`] does not list.
-    pub(crate) fn optional_acts(&self, context: Context<'_>) -> Vec<Act> {
+    pub fn optional_acts(&self, context: Context<'_>) -> Vec<Act> {
         self.proposer().map_or_default(|proposer| proposer.optional_acts(context))
     }
 

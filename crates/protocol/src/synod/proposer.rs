@@ -1,7 +1,7 @@
 //! The proposer: phases 1a and 2a (*Paxos Made Simple* §2.2), and announcing the chosen value to the learners.
 
 use super::{Config, Context, Layout, Message, Out, Rule};
-use crate::protocol::{Ballot, NodeId, NodeSet, Observation, Phase, Proposal, Timer, Value};
+use crate::{Ballot, NodeId, NodeSet, Observation, Phase, Proposal, Timer, Value};
 
 /// A proposer's state.
 #[derive(Clone, Debug, PartialEq, Eq, Hash)]

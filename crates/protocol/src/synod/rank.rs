@@ -1,7 +1,7 @@
 //! The order of proposers, which breaks ties between ballots of the same round.
 
 use super::{Config, Layout, Ties};
-use crate::protocol::{Numbering, Set};
+use crate::{Numbering, Set};
 
 /// The rank that a name suggests to a reader.
 #[derive(PartialEq, Eq, PartialOrd, Ord)]

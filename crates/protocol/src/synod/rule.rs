@@ -1,7 +1,7 @@
 //! The rules of single-decree Paxos, which handlers report to explain each step. Explanations and citations are in the
 //! text catalogue, under `rule-<key>` and `source-<key>`.
 
-use crate::protocol::{Ballot, NodeId, Proposal, Value};
+use crate::{Ballot, NodeId, Proposal, Value};
 
 rules! {
     /// A proposer receives a request to propose a value.

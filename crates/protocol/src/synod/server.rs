@@ -1,7 +1,7 @@
 //! A server is both proposer and acceptor (Helwer). It sends messages to itself as to any other server.
 
 use super::{Acceptor, Context, Learner, Message, Out, Proposer, variants};
-use crate::protocol::{Field, FieldKey, FieldValue, NodeId, Phase, Value};
+use crate::{Field, FieldKey, FieldValue, NodeId, Phase, Value};
 
 /// A server that is both proposer and acceptor.
 #[derive(Clone, Debug, PartialEq, Eq, Hash)]

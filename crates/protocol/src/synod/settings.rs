@@ -4,8 +4,8 @@ use super::{
     Accepting, Adoption, BallotNotation, Choice, Config, Counting, Learning, Learns, Promises, Proposes,
     Rejections, Repeats, ServerBallots, Storage, Ties,
 };
-use crate::protocol::settings::option;
-use crate::protocol::{Numbering, SettingError};
+use crate::settings::option;
+use crate::{Numbering, SettingError};
 
 /// Defines [`Setting`] from rows of the form `Variant: Kind, field { "option" => value, … }`.
 macro_rules! settings {
@@ -13,7 +13,7 @@ macro_rules! settings {
         /// A setting with a fixed list of options. Its key is its name in kebab case.
         #[derive(Clone, Copy, Debug, PartialEq, Eq, strum::EnumString, strum::IntoStaticStr, strum::VariantArray)]
         #[strum(serialize_all = "kebab-case")]
-        pub(crate) enum Setting {
+        pub enum Setting {
             $($setting),+
         }
 
@@ -34,7 +34,7 @@ macro_rules! settings {
 
         impl Config {
             /// The index of a setting's selected option.
-            pub(crate) fn code(&self, setting: Setting) -> usize {
+            pub fn code(&self, setting: Setting) -> usize {
                 let code = match setting {
                     $(Setting::$setting => [$($value),+].iter().position(|value| *value == self.$($field).+)),+
                 };
@@ -42,7 +42,7 @@ macro_rules! settings {
             }
 
             /// Selects an option by its index.
-            pub(crate) fn set_code(&mut self, setting: Setting, code: usize) -> Result<(), SettingError> {
+            pub fn set_code(&mut self, setting: Setting, code: usize) -> Result<(), SettingError> {
                 match setting {
                     $(Setting::$setting => self.$($field).+ = *[$($value),+].get(code).ok_or(SettingError::Bad)?),+
                 }
@@ -94,7 +94,7 @@ settings! {
 
 /// The purpose of a setting.
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
-pub(crate) enum SettingKind {
+pub enum SettingKind {
     /// A choice between correct forms of Paxos.
     Basic,
     /// A rule that can be switched off.
@@ -127,26 +127,26 @@ impl Setting {
 
 impl Config {
     /// The name of a setting's selected option.
-    pub(crate) fn option(&self, setting: Setting) -> &'static str {
+    pub fn option(&self, setting: Setting) -> &'static str {
         setting.options()[self.code(setting)]
     }
 
     /// Selects an option by name.
-    pub(crate) fn select(&mut self, setting: Setting, name: &str) -> Result<(), SettingError> {
+    pub fn select(&mut self, setting: Setting, name: &str) -> Result<(), SettingError> {
         self.set_code(setting, option(setting.options(), name)?)
     }
 
-    pub(crate) fn is_changed(&self, setting: Setting) -> bool {
+    pub fn is_changed(&self, setting: Setting) -> bool {
         self.code(setting) != 0
     }
 
     /// The switches that differ from their defaults.
-    pub(crate) fn changed_switches(&self) -> impl Iterator<Item = Setting> {
+    pub fn changed_switches(&self) -> impl Iterator<Item = Setting> {
         Setting::all().filter(|&setting| setting.is_switch() && self.is_changed(setting))
     }
 
     /// A setting's key and selected option.
-    pub(crate) fn entry(&self, setting: Setting) -> (&'static str, String) {
+    pub fn entry(&self, setting: Setting) -> (&'static str, String) {
         (setting.key(), self.option(setting).to_owned())
     }
 

@@ -8,7 +8,7 @@
 //! depend on them.
 
 use super::{Adoption, Config, Context, Layout, Learning, Out, Proposer, Rule, variants};
-use crate::protocol::{Act, Ballot, Phase, Timer, Value};
+use crate::{Act, Ballot, Phase, Timer, Value};
 
 impl Proposer {
     pub(super) fn acts(&self, ctx: Context<'_>) -> Vec<Act> {

@@ -4,20 +4,20 @@
 /// The selected option of each rule. The default is Paxos; [`Config::set_rule`](super::Config::set_rule) selects another.
 #[derive(Clone, Copy, Debug, Default, PartialEq, Eq, Hash)]
 pub struct Switches {
-    pub(crate) promises: Promises,
-    pub(crate) accepting: Accepting,
-    pub(crate) repeats: Repeats,
-    pub(crate) proposes: Proposes,
-    pub(crate) choice: Choice,
+    pub promises: Promises,
+    pub accepting: Accepting,
+    pub repeats: Repeats,
+    pub proposes: Proposes,
+    pub choice: Choice,
     /// The storage of an acceptor's promise.
-    pub(crate) promised: Storage,
+    pub promised: Storage,
     /// The storage of an acceptor's accepted proposal.
-    pub(crate) accepted: Storage,
+    pub accepted: Storage,
     /// The storage of a proposer's last ballot.
-    pub(crate) last_ballot: Storage,
-    pub(crate) counting: Counting,
-    pub(crate) learns: Learns,
-    pub(crate) notation: BallotNotation,
+    pub last_ballot: Storage,
+    pub counting: Counting,
+    pub learns: Learns,
+    pub notation: BallotNotation,
     pub(crate) server_ballots: ServerBallots,
     pub(crate) ties: Ties,
     /// The gap between a proposer's successive rounds, if it is not the number of proposers.
@@ -26,7 +26,7 @@ pub struct Switches {
 
 /// The phases in which an acceptor honours its promise.
 #[derive(Clone, Copy, Debug, Default, PartialEq, Eq, Hash)]
-pub(crate) enum Promises {
+pub enum Promises {
     #[default]
     Kept,
     /// Bug: the acceptor accepts lower ballots.
@@ -37,7 +37,7 @@ pub(crate) enum Promises {
 
 /// The effect of accepting a proposal on the acceptor.
 #[derive(Clone, Copy, Debug, Default, PartialEq, Eq, Hash)]
-pub(crate) enum Accepting {
+pub enum Accepting {
     #[default]
     RaisesPromise,
     /// The promise is unchanged, and the acceptor reports its highest accepted proposal. This is the rule in *Paxos Made
@@ -51,7 +51,7 @@ pub(crate) enum Accepting {
 
 /// The response to a prepare for the ballot already promised.
 #[derive(Clone, Copy, Debug, Default, PartialEq, Eq, Hash)]
-pub(crate) enum Repeats {
+pub enum Repeats {
     #[default]
     Ignored,
     /// Safe as long as no two proposers share a ballot.
@@ -60,7 +60,7 @@ pub(crate) enum Repeats {
 
 /// The point at which a proposer may start phase 2.
 #[derive(Clone, Copy, Debug, Default, PartialEq, Eq, Hash)]
-pub(crate) enum Proposes {
+pub enum Proposes {
     #[default]
     AfterQuorum,
     /// Bug: without waiting for promises.
@@ -69,7 +69,7 @@ pub(crate) enum Proposes {
 
 /// The unit by which votes are counted.
 #[derive(Clone, Copy, Debug, Default, PartialEq, Eq, Hash)]
-pub(crate) enum Choice {
+pub enum Choice {
     #[default]
     Proposals,
     /// Bug: votes for a value are added up across ballots.
@@ -78,7 +78,7 @@ pub(crate) enum Choice {
 
 /// Whether a field survives a crash (§2.5).
 #[derive(Clone, Copy, Debug, Default, PartialEq, Eq, Hash)]
-pub(crate) enum Storage {
+pub enum Storage {
     #[default]
     Stable,
     /// Bug: the field is lost.
@@ -93,7 +93,7 @@ impl Storage {
 
 /// The replies that a proposer counts towards a quorum.
 #[derive(Clone, Copy, Debug, Default, PartialEq, Eq, Hash)]
-pub(crate) enum Counting {
+pub enum Counting {
     #[default]
     Senders,
     /// Bug: promises for earlier ballots also count.
@@ -104,7 +104,7 @@ pub(crate) enum Counting {
 
 /// The condition on which a node considers a value chosen.
 #[derive(Clone, Copy, Debug, Default, PartialEq, Eq, Hash)]
-pub(crate) enum Learns {
+pub enum Learns {
     #[default]
     Quorum,
     /// Bug: after a single vote.
@@ -113,7 +113,7 @@ pub(crate) enum Learns {
 
 /// The notation for ballots that are pairs.
 #[derive(Clone, Copy, Debug, Default, PartialEq, Eq, Hash)]
-pub(crate) enum BallotNotation {
+pub enum BallotNotation {
     #[default]
     Pairs,
     RoundServer,
@@ -121,7 +121,7 @@ pub(crate) enum BallotNotation {
 
 /// The source of plain ballots for servers with combined roles.
 #[derive(Clone, Copy, Debug, Default, PartialEq, Eq, Hash)]
-pub(crate) enum ServerBallots {
+pub enum ServerBallots {
     /// Each server has its own disjoint sequence.
     #[default]
     Own,
@@ -131,7 +131,7 @@ pub(crate) enum ServerBallots {
 
 /// The tie-break between two ballots with the same round.
 #[derive(Clone, Copy, Debug, Default, PartialEq, Eq, Hash)]
-pub(crate) enum Ties {
+pub enum Ties {
     /// The proposer with the higher number or the later letter wins, if the names have such an order.
     #[default]
     Names,

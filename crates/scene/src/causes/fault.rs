@@ -2,10 +2,10 @@
 
 use super::Tracer;
 use super::record::{Promise, Record, value_of};
-use crate::protocol::{Bug, MessageKind, NodeId, NodeSet, Observation, Proposal, Value};
-use crate::scene::panels::caveats::{blamed_expiry, early_expiry_words};
-use crate::scene::summary::names;
-use crate::sim::{Event, Notice};
+use crate::panels::caveats::{blamed_expiry, early_expiry_words};
+use crate::summary::names;
+use protocol::{Bug, MessageKind, NodeId, NodeSet, Observation, Proposal, Value};
+use sim::{Event, Notice};
 use std::collections::BTreeSet;
 use std::ops::RangeInclusive;
 

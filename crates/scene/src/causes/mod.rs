@@ -13,14 +13,14 @@ mod violation;
 pub(crate) use record::{Record, proposal_of, reports_of, value_of};
 
 use super::{Target, View};
-use crate::check::first_violation;
-use crate::protocol::{NodeId, Observation};
-use crate::scene::stage::fit::SHORT_LENGTH;
-use crate::scene::typesetting::ShortForms;
-use crate::sim::{History, MsgId, Packet, World};
-use crate::text::{Arg, Notation, Terms, say};
+use crate::stage::fit::SHORT_LENGTH;
+use crate::typesetting::ShortForms;
+use check::first_violation;
+use protocol::{NodeId, Observation};
 use serde::{Deserialize, Serialize};
+use sim::{History, MsgId, Packet, World};
 use std::collections::BTreeSet;
+use text::{Arg, Notation, Terms, say};
 
 /// The most sentences in an explanation.
 const SENTENCES_MAX: usize = 3;
@@ -64,7 +64,7 @@ impl Why {
 
     /// The questions in a node's menu, with their labels: about its latest activity, and about the value that it has
     /// adopted, proposed or voted for.
-    pub(crate) fn offered_at(history: &History, view: &View<'_>, node: NodeId) -> Vec<(String, Why)> {
+    pub fn offered_at(history: &History, view: &View<'_>, node: NodeId) -> Vec<(String, Why)> {
         let record = Record::new(history);
         let now = history.position();
         let activity = record.latest_at(node, now, |step| record.is_eventful(step)).filter(|&step| step > 0);

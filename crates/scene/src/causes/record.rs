@@ -1,9 +1,9 @@
 //! Finds the steps in which something happened, according to the handlers' reports and the messages that they sent.
 
-use crate::protocol::{Ballot, Content, MessageKind, NodeId, Observation, Phase, Proposal, Setup, Value};
-use crate::scene::protocols::synod::state::adopted;
-use crate::scene::protocols::{Achievement, achievements, depiction};
-use crate::sim::{Choice, Event, History, Packet, Report, Step};
+use crate::protocols::synod::state::adopted;
+use crate::protocols::{Achievement, achievements, depiction};
+use protocol::{Ballot, Content, MessageKind, NodeId, Observation, Phase, Proposal, Setup, Value};
+use sim::{Choice, Event, History, Packet, Report, Step};
 
 /// A history's line, up to its cursor. Every search goes backwards from a step, and includes that step.
 #[derive(Clone, Copy)]

@@ -1,8 +1,8 @@
 //! The votes that promises reported to a proposer, and the highest of them, which it should adopt.
 
 use super::record::{Promise, Record, reports_of};
-use crate::protocol::Proposal;
-use crate::scene::protocols::Achievement;
+use crate::protocols::Achievement;
+use protocol::Proposal;
 
 /// A vote that a promise reported.
 pub(super) struct Reported<'a> {

@@ -2,13 +2,13 @@
 
 use super::Tracer;
 use super::record::{reports_of, value_of};
-use crate::protocol::{Ballot, Bug, MessageKind, NodeId, NodeSet, Role, Value};
-use crate::scene::View;
-use crate::scene::narration::description;
-use crate::scene::protocols::{Achievement, achievements, depiction};
-use crate::scene::stage::refusals::{Ground, ground};
-use crate::scene::summary::names;
-use crate::sim::{Choice, Event, Notice, Packet};
+use crate::View;
+use crate::narration::description;
+use crate::protocols::{Achievement, achievements, depiction};
+use crate::stage::refusals::{Ground, ground};
+use crate::summary::names;
+use protocol::{Ballot, Bug, MessageKind, NodeId, NodeSet, Role, Value};
+use sim::{Choice, Event, Notice, Packet};
 
 /// One step can propose or choose many slots, and a promise can report many. The causes are those of the last few.
 const SLOTS_MAX: usize = 2;

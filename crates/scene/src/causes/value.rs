@@ -3,11 +3,11 @@
 use super::Tracer;
 use super::record::{Promise, proposal_of, value_of};
 use super::reports::Reported;
-use crate::protocol::{MessageKind, NodeId, NodeSet, Proposal, Value};
-use crate::scene::narration::choice_text;
-use crate::scene::summary::names;
-use crate::sim::{Choice, Event};
-use crate::text::{Arg, say};
+use crate::narration::choice_text;
+use crate::summary::names;
+use protocol::{MessageKind, NodeId, NodeSet, Proposal, Value};
+use sim::{Choice, Event};
+use text::{Arg, say};
 
 /// A value that has travelled further is traced only this far.
 const HOPS_MAX: usize = 6;

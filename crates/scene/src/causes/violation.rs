@@ -2,13 +2,13 @@
 
 use super::Tracer;
 use super::fault::weak_point;
-use crate::check::{Verdict, first_violation, judge};
-use crate::protocol::store::Operation;
-use crate::protocol::{Ballot, Fact, NodeId, Observation, Proposal, Sequence, Value};
-use crate::scene::View;
-use crate::scene::narration::{operation_of, operation_text};
-use crate::scene::panels::safety::reason;
-use crate::sim::{Call, NumberBreach};
+use crate::View;
+use crate::narration::{operation_of, operation_text};
+use crate::panels::safety::reason;
+use check::{Verdict, first_violation, judge};
+use protocol::store::Operation;
+use protocol::{Ballot, Fact, NodeId, Observation, Proposal, Sequence, Value};
+use sim::{Call, NumberBreach};
 
 impl Tracer<'_> {
     pub(super) fn violation(&mut self) {

@@ -3,14 +3,14 @@
 //! The simulator supplies the correct answer. Each wrong answer models one misconception: it is the outcome with one
 //! rule or setting changed (`World::under`), or with the node in an earlier state (`World::with_node_of`).
 
-use crate::protocol::{NodeId, Setup};
-use crate::scene::fields::field_rows;
-use crate::scene::narration::describe_setting;
-use crate::scene::protocols::depiction;
-use crate::sim::transpose;
-use crate::sim::{Event, History, Packet, Step, World};
-use crate::text::{Arg, Notation, Terms, say};
+use crate::fields::field_rows;
+use crate::narration::describe_setting;
+use crate::protocols::depiction;
+use protocol::{NodeId, Setup};
+use sim::transpose;
+use sim::{Event, History, Packet, Step, World};
 use std::rc::Rc;
+use text::{Arg, Notation, Terms, say};
 
 /// A question about the next step.
 #[derive(Clone, Debug, PartialEq, Eq)]

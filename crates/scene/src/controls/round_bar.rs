@@ -4,10 +4,10 @@
 //! node that started its rounds, and passes to another node only when that one needs it.
 
 use super::rounds::{messages_of_chip, pending_in, short_round_name};
-use crate::protocol::{NodeId, Role, Setup};
-use crate::scene::stage::emphasis::is_reply;
-use crate::scene::{View, node_slot};
-use crate::sim::{History, MsgId, Packet, RoundId};
+use crate::stage::emphasis::is_reply;
+use crate::{View, node_slot};
+use protocol::{NodeId, Role, Setup};
+use sim::{History, MsgId, Packet, RoundId};
 use std::cmp::Reverse;
 
 /// Two rows hold a duel, or a leader and its successor.
@@ -36,7 +36,7 @@ struct Row {
 
 /// Remembers which round each row shows.
 #[derive(Clone, Debug, Default, PartialEq)]
-pub(crate) struct RoundRows {
+pub struct RoundRows {
     rows: Vec<Row>,
     /// The newest broadcast comes first, and each one precedes its replies.
     pending: Vec<Pending>,
@@ -60,7 +60,7 @@ pub struct RoundRow {
 }
 
 /// Returns the number of rows for a cluster.
-pub(crate) fn row_count(setup: &Setup) -> usize {
+pub fn row_count(setup: &Setup) -> usize {
     match setup.with_role(Role::Proposer).count() {
         0 => SHARED_ROWS,
         proposers => proposers.min(ROWS_MAX),

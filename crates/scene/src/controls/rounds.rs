@@ -1,14 +1,14 @@
 //! The rounds in flight that the user can deliver.
 
-use crate::protocol::{Message, MessageKind, NodeId, Setup};
-use crate::scene::protocols::depiction;
-use crate::scene::stage::emphasis::is_reply;
-use crate::scene::stage::label::{Form, labels};
-use crate::scene::stage::tokens::hue;
-use crate::scene::typesetting::Font;
-use crate::scene::{View, message_slot};
-use crate::sim::{History, MsgId, Packet, RoundId};
-use crate::text::say;
+use crate::protocols::depiction;
+use crate::stage::emphasis::is_reply;
+use crate::stage::label::{Form, labels};
+use crate::stage::tokens::hue;
+use crate::typesetting::Font;
+use crate::{View, message_slot};
+use protocol::{Message, MessageKind, NodeId, Setup};
+use sim::{History, MsgId, Packet, RoundId};
+use text::say;
 
 /// The maximum number of rounds offered. Older rounds appear once newer ones have been delivered.
 const ROUNDS_MAX: usize = 8;
@@ -53,7 +53,7 @@ pub fn rounds(history: &History, view: &View<'_>) -> Vec<Round> {
 }
 
 /// Returns the round that an in-flight message belongs to.
-pub(crate) fn round_with(history: &History, view: &View<'_>, member: &Packet) -> Round {
+pub fn round_with(history: &History, view: &View<'_>, member: &Packet) -> Round {
     let id = history.round_of(member);
     let notation = view.notation();
     let packets = pending_in(history, id);

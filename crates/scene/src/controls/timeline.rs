@@ -1,8 +1,8 @@
 //! The scrubber: a tick per step of the current branch, with markers for forks and chosen values.
 
-use crate::scene::{event_words, hue};
-use crate::sim::{History, Mark, MomentId};
-use crate::text::{Arg, Terms, say};
+use crate::{event_words, hue};
+use sim::{History, Mark, MomentId};
+use text::{Arg, Terms, say};
 
 /// The content of the scrubber.
 #[derive(Clone, Debug, PartialEq)]

@@ -1,8 +1,8 @@
 //! The sliders of a timing.
 
-use crate::protocol::Setup;
-use crate::sim::{RetryPolicy, Time, TimeRange, Timing};
-use crate::text::{milliseconds, say, time_number};
+use protocol::Setup;
+use sim::{RetryPolicy, Time, TimeRange, Timing};
+use text::{milliseconds, say, time_number};
 
 /// The stops of a slider for a time, in tenths of a millisecond. They are roughly logarithmic.
 const TIMES: [u64; 29] = [
@@ -14,7 +14,7 @@ const LOSSES: [u64; 9] = [0, 10, 20, 50, 100, 150, 200, 300, 500];
 
 /// A setting that has a slider.
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
-pub(crate) enum Slider {
+pub enum Slider {
     /// The longest default delay. The other delays scale with it.
     Delay,
     /// The shortest default timeout.

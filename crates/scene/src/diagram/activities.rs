@@ -1,15 +1,13 @@
 //! What a node did in a step, according to its report and its rules. The diagram shows it as a box on the node's lane.
 
 use super::Story;
-use crate::protocol::{
-    Act, Ballot, MessageKind, NodeId, Observation, Outcome, Proposal, Value, saturating_u32,
-};
-use crate::scene::View;
-use crate::scene::causes::{Record, value_of};
-use crate::scene::protocols::{Achievement, achievements, depiction};
-use crate::scene::stage::refusals::{Refusal, Severity, refusal};
-use crate::sim::{Event, Packet, Report, Step, World};
-use crate::text::say;
+use crate::View;
+use crate::causes::{Record, value_of};
+use crate::protocols::{Achievement, achievements, depiction};
+use crate::stage::refusals::{Refusal, Severity, refusal};
+use protocol::{Act, Ballot, MessageKind, NodeId, Observation, Outcome, Proposal, Value, saturating_u32};
+use sim::{Event, Packet, Report, Step, World};
+use text::say;
 
 #[derive(Clone, Debug, PartialEq)]
 pub(super) enum Activity {

@@ -6,8 +6,8 @@ use super::operations::Operation;
 use super::plot::{Arrow, Delivery, Leg, Plot, Topic};
 use super::ruler::{PILL_PADDING, Room};
 use super::wording::{Heading, Wording};
-use crate::protocol::{MessageKind, Role};
-use crate::scene::typesetting::Font;
+use crate::typesetting::Font;
+use protocol::{MessageKind, Role};
 
 /// The room that the latest round keeps for its summary and its result, so that nothing moves while they arrive.
 const SUMMARY_ROOM: f32 = 90.0;

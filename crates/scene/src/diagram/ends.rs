@@ -3,13 +3,13 @@
 use super::Form;
 use super::lanes::Rows;
 use super::wording::Wording;
-use crate::protocol::log_entry::Status;
-use crate::protocol::{FieldKey, FieldValue, NodeId, Numbering, Phase, Role};
-use crate::scene::stage::card::content;
-use crate::scene::stage::fit::short_label;
-use crate::scene::typesetting::Font;
-use crate::scene::{Line, View, bounded};
-use crate::text::{Label as _, say};
+use crate::stage::card::content;
+use crate::stage::fit::short_label;
+use crate::typesetting::Font;
+use crate::{Line, View, bounded};
+use protocol::log_entry::Status;
+use protocol::{FieldKey, FieldValue, NodeId, Numbering, Phase, Role};
+use text::{Label as _, Vocabulary, say};
 
 pub(super) const EDGE: f32 = 8.0;
 pub(super) const STATE_PADDING: f32 = 5.0;
@@ -235,7 +235,6 @@ fn with_fitting_label(wording: &Wording<'_>, line: &Line, room: f32) -> String {
 
 fn written(label: &str, line: &Line) -> String {
     let value = line.value.as_ref().map(|pill| pill.text.clone());
-    let words =
-        [Some(label.to_owned()), Some(line.text.clone()), value, line.dots.map(crate::scene::Dots::tally)];
+    let words = [Some(label.to_owned()), Some(line.text.clone()), value, line.dots.map(crate::Dots::tally)];
     words.into_iter().flatten().filter(|word| !word.is_empty()).collect::<Vec<_>>().join(" ")
 }

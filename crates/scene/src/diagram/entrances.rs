@@ -1,8 +1,8 @@
 //! The order in which the shapes of several new steps appear, so that every cause comes before its effect.
 
 use super::Diagram;
-use crate::scene::typesetting::count;
-use crate::scene::{Entrance, Moment, StepGroup};
+use crate::typesetting::count;
+use crate::{Entrance, Moment, StepGroup};
 
 /// The default has no new steps.
 #[derive(Default)]

@@ -5,7 +5,7 @@ use super::Form;
 use super::ends::{EDGE, Ends, NARROW};
 use super::folding::{Priorities, fold};
 use super::ruler::{Detail, LONG_RUN, MODERATE_RUN, Room, Ruler, SHORT_RUN, USUAL_RUN};
-use crate::scene::{Size, bounded};
+use crate::{Size, bounded};
 use std::iter::successors;
 
 /// The width at unit 1. It gives a slide of 1280 px type of just over 18 px.

@@ -3,10 +3,10 @@
 
 use super::plot::Plot;
 use super::{Glow, Plan, Story};
-use crate::protocol::MessageKind;
-use crate::scene::Stretch;
-use crate::scene::causes::{Causes, Explanation, Record, Why};
-use crate::sim::{Choice, Event, History};
+use crate::Stretch;
+use crate::causes::{Causes, Explanation, Record, Why};
+use protocol::MessageKind;
+use sim::{Choice, Event, History};
 
 /// Old causes that are at most this many steps apart are drawn with the steps between them.
 const NEIGHBOURHOOD: usize = 24;

@@ -1,7 +1,7 @@
 //! Finds the heartbeats that changed nothing, so that one mark can stand for them.
 
 use super::plot::{Arrow, Delivery, Plot, Topic};
-use crate::protocol::Map;
+use protocol::Map;
 
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
 pub(super) enum Fold {

@@ -1,6 +1,6 @@
 //! The meanings of the diagram's shapes. `picture::paint` gives them their look, on the page as in exports.
 
-use crate::scene::typesetting::Weight;
+use crate::typesetting::Weight;
 
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
 pub enum Tone {

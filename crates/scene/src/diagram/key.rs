@@ -1,9 +1,9 @@
 //! The key to a diagram: the kinds of marks on it, each with a sample and its meaning.
 
 use super::{Diagram, DiagramInk, Glow, draw};
-use crate::protocol::Set;
-use crate::scene::Ink;
-use crate::text::say;
+use crate::Ink;
+use protocol::Set;
+use text::say;
 
 #[derive(
     Clone,

@@ -1,11 +1,11 @@
 //! The vertical layout: which nodes have a lane, where it lies, and which lanes the network has cut off.
 
 use super::{Form, Story};
-use crate::protocol::{Link, NodeId, NodeSet, Role};
-use crate::scene::bounded;
-use crate::scene::causes::{Causes, Record};
-use crate::scene::typesetting::count;
-use crate::sim::World;
+use crate::bounded;
+use crate::causes::{Causes, Record};
+use crate::typesetting::count;
+use protocol::{Link, NodeId, NodeSet, Role};
+use sim::World;
 
 /// The room for the labels above the first lane and below the last.
 const MARGIN: f32 = 48.0;

@@ -31,11 +31,11 @@ pub use plan::{Note, Plan, PlannedRun};
 
 use super::causes::Why;
 use super::{Drawing, Lanes, Offer, Point, Rect, Size, Stretch, View};
-use crate::protocol::NodeId;
-use crate::sim::{History, MsgId};
-use crate::text::Terms;
 use focus::Focus;
 use layout::Layout;
+use protocol::NodeId;
+use sim::{History, MsgId};
+use text::Terms;
 
 /// A run, and what the audience may know of it.
 #[derive(Clone, Copy)]

@@ -2,9 +2,9 @@
 
 use super::Story;
 use super::plot::{Leg, Plot, Topic};
-use crate::protocol::{Content, NodeId, Observation, Role, Value};
-use crate::scene::causes::Record;
-use crate::text::Terms;
+use crate::causes::Record;
+use protocol::{Content, NodeId, Observation, Role, Value};
+use text::Terms;
 
 /// Where a bar starts or ends.
 #[derive(Clone, Copy)]

@@ -1,8 +1,8 @@
 //! A run that is known in advance, as in a construction. Its steps have their places before they happen.
 
 use super::Glow;
-use crate::protocol::NodeId;
-use crate::sim::History;
+use protocol::NodeId;
+use sim::History;
 
 /// Words on a lane, after this many steps.
 #[derive(Clone, Debug, PartialEq)]
@@ -32,12 +32,12 @@ pub struct Plan {
     pub shown_notes: usize,
     /// The steps to highlight, besides the causes of a violation.
     pub marked: Vec<usize>,
-    pub(crate) glow: Glow,
+    pub glow: Glow,
 }
 
 impl Plan {
     /// Whether a history's cursor is at the end of the planned run.
-    pub(crate) fn ends_at(&self, history: &History) -> bool {
+    pub fn ends_at(&self, history: &History) -> bool {
         history.position() == self.whole.history.position()
     }
 

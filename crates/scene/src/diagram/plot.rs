@@ -6,11 +6,11 @@
 
 use super::activities::{Activity, Turn};
 use super::{Ghost, Story};
-use crate::protocol::{Map, MessageKind, NodeId, NodeSet, Role, Timer};
-use crate::scene::Stretch;
-use crate::scene::causes::Causes;
-use crate::scene::stage::emphasis::is_reply;
-use crate::sim::{Event, MsgId, Packet, Step};
+use crate::Stretch;
+use crate::causes::Causes;
+use crate::stage::emphasis::is_reply;
+use protocol::{Map, MessageKind, NodeId, NodeSet, Role, Timer};
+use sim::{Event, MsgId, Packet, Step};
 use std::collections::BTreeSet;
 
 /// The parts of a column, from left to right.

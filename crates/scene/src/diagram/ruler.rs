@@ -3,7 +3,7 @@
 use super::Form;
 use super::lanes::{Perch, Side};
 use super::plot::Leg;
-use crate::protocol::Map;
+use protocol::Map;
 
 /// The horizontal length of an arrow.
 pub(super) const LONG_RUN: f32 = 56.0;

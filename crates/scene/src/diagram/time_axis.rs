@@ -1,8 +1,8 @@
 //! The horizontal axis of a timed run, on which distances are milliseconds.
 
-use crate::scene::Stretch;
-use crate::sim::{History, Time};
-use crate::text::{milliseconds, time_number};
+use crate::Stretch;
+use sim::{History, Time};
+use text::{milliseconds, time_number};
 
 /// The least distance between two numbers on the axis.
 const LABEL_DISTANCE: f32 = 80.0;

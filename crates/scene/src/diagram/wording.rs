@@ -6,16 +6,14 @@ use super::ink::Tone;
 use super::lanes::{Separation, separation};
 use super::operations::{Operation, Reply};
 use super::plot::{Arrow, Delivery, Leg, Plot, Reception, Topic};
-use crate::protocol::{
-    Ballot, Content, Map, MessageKind, NodeId, NodeSet, Proposal, Set, Value, saturating_u32,
-};
-use crate::scene::causes::{Causes, proposal_of};
-use crate::scene::diagram::activities::Activity;
-use crate::scene::narration::operation_text;
-use crate::scene::typesetting::{Font, ShortForms};
-use crate::scene::{RequestOrder, View, bank_slot, hue};
-use crate::sim::Packet;
-use crate::text::say;
+use crate::causes::{Causes, proposal_of};
+use crate::diagram::activities::Activity;
+use crate::narration::operation_text;
+use crate::typesetting::{Font, ShortForms};
+use crate::{RequestOrder, View, bank_slot, hue};
+use protocol::{Ballot, Content, Map, MessageKind, NodeId, NodeSet, Proposal, Set, Value, saturating_u32};
+use sim::Packet;
+use text::say;
 
 /// The number of letters above which a name or a value is shortened.
 const LENGTH: usize = 9;
@@ -81,7 +79,7 @@ impl<'a> Wording<'a> {
     }
 
     pub fn proposal(&self, Proposal { ballot, value }: &Proposal) -> String {
-        crate::text::pair(&self.ballot(*ballot), &self.value(value), *ballot)
+        text::pair(&self.ballot(*ballot), &self.value(value), *ballot)
     }
 
     /// The text on a client's bar, such as "B: read k → x".

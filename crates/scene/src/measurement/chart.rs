@@ -1,11 +1,11 @@
 //! The chart of a measurement: for each timing, the share of its runs that have finished by a given time.
 
 use super::rows;
-use crate::scene::drawing::{Anchor, Drawing, Ink, Part, Shape};
-use crate::scene::typesetting::{Font, Placer};
-use crate::scene::{Point, Rect, Size};
-use crate::sim::{Distribution, Finish, Measurement, Sample, Time};
-use crate::text::{milliseconds, say, time_number};
+use crate::drawing::{Anchor, Drawing, Ink, Part, Shape};
+use crate::typesetting::{Font, Placer};
+use crate::{Point, Rect, Size};
+use sim::{Distribution, Finish, Measurement, Sample, Time};
+use text::{milliseconds, say, time_number};
 
 /// The height of a line of text, in pixels at unit 1.
 const LINE: f32 = 22.0;
@@ -14,7 +14,7 @@ const LEGEND_INDENT: f32 = 52.0;
 const LEGEND_FONT: Font = Font::bold(15.0);
 const AXIS_FONT: Font = Font::regular(14.0);
 
-pub(crate) struct Chart<'a> {
+pub struct Chart<'a> {
     measurement: &'a Measurement,
     results: &'a [Distribution],
     size: Size,
@@ -28,7 +28,7 @@ pub(crate) struct Chart<'a> {
 
 /// A run on one of the curves.
 #[derive(Clone, Copy, Debug, PartialEq)]
-pub(crate) struct ChartPoint {
+pub struct ChartPoint {
     /// The index of the curve's timing.
     pub timing: usize,
     pub sample: Sample,
@@ -94,7 +94,7 @@ impl<'a> Chart<'a> {
                 at: self.position(timing, sample),
             })
         });
-        let distance = |point: &ChartPoint| crate::scene::drawing::distance(point.at, pointer);
+        let distance = |point: &ChartPoint| crate::drawing::distance(point.at, pointer);
         points.min_by(|a, b| distance(a).total_cmp(&distance(b)))
     }
 

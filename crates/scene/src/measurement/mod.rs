@@ -2,16 +2,16 @@
 
 mod chart;
 
-pub(crate) use chart::Chart;
-pub(crate) use chart::ChartPoint;
+pub use chart::Chart;
+pub use chart::ChartPoint;
 
-use crate::protocol::{Role, Setup};
-use crate::sim::{
+use protocol::{Role, Setup};
+use sim::{
     Cutoff, Distribution, Finish, IN_FLIGHT_MAX, Measurement, NetworkPreset, RetryPolicy, Sample,
     TIMED_STEPS_MAX, Timing, TimingKey,
 };
-use crate::text::{grouped, milliseconds, say, tenths};
 use strum::VariantArray as _;
+use text::{grouped, milliseconds, say, tenths};
 
 /// The figures of one timing.
 #[derive(Clone, Debug, PartialEq)]
@@ -128,7 +128,7 @@ fn cutoff_text(cutoff: Cutoff, measurement: &Measurement, timing: &Timing) -> St
     say("cutoff", &[("kind", <&str>::from(cutoff).into()), ("limit", limit.into())])
 }
 
-pub(crate) fn time_text(sample: Sample) -> String {
+pub fn time_text(sample: Sample) -> String {
     sample.time.map_or_else(|| say("measure-not-finished", &[]), |time| milliseconds(time.0))
 }
 
@@ -211,7 +211,7 @@ fn describe_network(setup: &Setup, timing: &Timing, mut keys: Vec<TimingKey>) ->
     parts
 }
 
-pub(crate) fn preset_text(preset: NetworkPreset) -> String {
+pub fn preset_text(preset: NetworkPreset) -> String {
     say(&format!("network-preset.{}", <&str>::from(preset)), &[])
 }
 
@@ -251,6 +251,6 @@ fn describe(setup: &Setup, timing: &Timing, key: TimingKey) -> Option<String> {
     Some(say(&format!("measure-key-{}", key.name()), &arguments))
 }
 
-pub(crate) fn retry_text(policy: RetryPolicy) -> String {
+pub fn retry_text(policy: RetryPolicy) -> String {
     say(&format!("retry-policy.{}", <&str>::from(policy)), &[])
 }

@@ -2,20 +2,20 @@
 
 use super::group::StepGroup;
 use super::{MotionPhase, PhaseKind};
-use crate::sim::{Time, World};
+use sim::{Time, World};
 
 /// The time that a typical message takes on the screen at normal speed, in milliseconds.
 const FLIGHT_MS: u64 = 900;
 /// The time in which the shortest timeout runs down on the screen while no message is in flight.
 const TIMEOUT_MS: u64 = 2_500;
 /// The shortest time for which the screen shows one state.
-pub(crate) const FRAME_MS: u32 = 140;
+pub const FRAME_MS: u32 = 140;
 /// The longest time that one step of a lesson plays for. A longer wait is played faster.
 const STEP_MS_MAX: u64 = 8_000;
 
 /// A reading of the stage's clock, in microseconds. It is finer than [`Time`], so that a short delay has many frames.
 #[derive(Clone, Copy, Debug, Default, PartialEq, Eq, PartialOrd, Ord)]
-pub(crate) struct Micros(pub u64);
+pub struct Micros(pub u64);
 
 impl Micros {
     const PER_TICK: u64 = 100;
@@ -41,7 +41,7 @@ impl From<Time> for Micros {
 
 /// A span of simulated time, during which the screen shows one state and moves its messages.
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
-pub(crate) struct Flow {
+pub struct Flow {
     pub from: Micros,
     pub until: Micros,
     /// Its duration on the screen.
@@ -56,7 +56,7 @@ impl Flow {
 }
 
 /// Returns the simulated time that one second on the screen shows at normal speed.
-pub(crate) fn pace(world: &World) -> Micros {
+pub fn pace(world: &World) -> Micros {
     let Some(timing) = world.timing() else { return Micros(1) };
     let links = world.setup().links();
     let delays = links.iter().map(|link| Micros::from(timing.delay(link.low, link.high).max).0);

@@ -1,6 +1,6 @@
 //! The events that one gesture or lesson step applies, and their division into waves.
 
-use crate::sim::{Choice, Event, History, Step, World};
+use sim::{Choice, Event, History, Step, World};
 
 /// Consecutive steps on a history's line that are animated and narrated together.
 #[derive(Clone, Copy)]
@@ -80,12 +80,12 @@ impl<'a> StepGroup<'a> {
         }
     }
 
-    pub(crate) fn world_at(&self, position: usize) -> &'a World {
+    pub fn world_at(&self, position: usize) -> &'a World {
         &self.history.moment(self.history.line()[position]).world
     }
 
     /// Returns the step that leads to a position, or `None` at the root or beyond the line's end.
-    pub(crate) fn step_at(&self, position: usize) -> Option<&'a Step> {
+    pub fn step_at(&self, position: usize) -> Option<&'a Step> {
         self.history.moment(*self.history.line().get(position)?).step.as_deref()
     }
 }

@@ -5,11 +5,11 @@
 pub(crate) mod flow;
 pub(crate) mod group;
 
-use crate::protocol::Content;
-use crate::scene::protocols::synod::state::is_adoption;
-use crate::sim::{Event, MsgId, Step, World};
+use crate::protocols::synod::state::is_adoption;
 use flow::Flow;
 use group::StepGroup;
+use protocol::Content;
+use sim::{Event, MsgId, Step, World};
 
 /// The kind of a phase. A wave of steps passes through them in this order.
 #[derive(Clone, Copy, Debug, PartialEq, Eq, strum::IntoStaticStr)]
@@ -54,11 +54,11 @@ pub struct MotionPhase {
     /// The messages that travel, arrive or leave.
     pub messages: Vec<MsgId>,
     /// In a timed run, the time that passes while the state after these steps is shown.
-    pub(crate) flow: Option<Flow>,
+    pub flow: Option<Flow>,
 }
 
 impl MotionPhase {
-    pub(crate) fn duration_ms(&self) -> u32 {
+    pub fn duration_ms(&self) -> u32 {
         self.flow.map_or(self.kind.duration_ms(), |flow| flow.ms)
     }
 

@@ -2,12 +2,12 @@
 
 use super::is_sound;
 use super::picture::{self, RunPicture};
-use crate::check::possible::{Case, PossibleRuns, Question, has_quorum, own_value, proposals};
-use crate::protocol::{NodeId, Proposal, Role, Value};
-use crate::scene::View;
-use crate::scene::protocols::synod::state::proposer;
-use crate::sim::{History, Knowledge, World};
-use crate::text::{Arg, say};
+use crate::View;
+use crate::protocols::synod::state::proposer;
+use check::possible::{Case, PossibleRuns, Question, has_quorum, own_value, proposals};
+use protocol::{NodeId, Proposal, Role, Value};
+use sim::{History, Knowledge, World};
+use text::{Arg, say};
 
 #[derive(Clone, Debug, PartialEq)]
 pub struct Possibilities {

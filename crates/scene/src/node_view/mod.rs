@@ -4,14 +4,14 @@ mod conclusion;
 mod picture;
 
 pub use conclusion::{Possibilities, possibilities};
-pub use picture::{BallotCell, PictureRow, RunPicture};
+pub use picture::{BallotCell, RunPicture};
 
 use super::View;
 use super::panels::caveats::unsafe_rules;
 use super::summary::names;
-use crate::protocol::{NodeId, NodeSet};
-use crate::sim::{Heard, History, Knowledge};
-use crate::text::say;
+use protocol::{NodeId, NodeSet};
+use sim::{Heard, History, Knowledge};
+use text::say;
 
 /// The most nodes that the status names.
 const NAMED_MAX: u32 = 3;

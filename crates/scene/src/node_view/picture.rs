@@ -1,12 +1,12 @@
 //! The small picture of a run that a node cannot rule out. As on the stage, a node is a row and a ballot a column.
 
-use crate::check::possible::{Case, Question, chooses, proposals, voters};
-use crate::protocol::{Ballot, FieldKey, NodeId, Proposal};
-use crate::scene::stage::ballots::measures::ballot_forms;
-use crate::scene::typesetting::ShortForms;
-use crate::scene::{ValuePill, View, owner_slot, value_slot};
-use crate::sim::World;
-use crate::text::say;
+use crate::stage::ballots::measures::ballot_forms;
+use crate::typesetting::ShortForms;
+use crate::{ValuePill, View, owner_slot, value_slot};
+use check::possible::{Case, Question, chooses, proposals, voters};
+use protocol::{Ballot, FieldKey, NodeId, Proposal};
+use sim::World;
+use text::say;
 
 const COLUMNS_MAX: usize = 4;
 /// The length to which a value is shortened.

@@ -2,15 +2,15 @@
 //! *Execute* was.
 
 use super::{Offer, Verb, act_offer, card_offers, offer};
-use crate::protocol::{Act, Link, MessageKind, NodeId, Phase, Role, Setup, Timer, Value};
-use crate::scene::View;
-use crate::scene::protocols::depiction;
-use crate::sim::{Event, World, awaits_answer};
+use crate::View;
+use crate::protocols::depiction;
+use protocol::{Act, Link, MessageKind, NodeId, Phase, Role, Setup, Timer, Value};
+use sim::{Event, World, awaits_answer};
 
 /// The two kinds of action, in the order of their buttons.
 #[derive(Clone, Copy, Debug, PartialEq, Eq, strum::IntoStaticStr)]
 #[strum(serialize_all = "kebab-case")]
-pub(crate) enum Turn {
+pub enum Turn {
     /// The node's usual way to start something, or its restart.
     Start,
     /// Whatever follows from that.
@@ -18,7 +18,7 @@ pub(crate) enum Turn {
 }
 
 #[derive(Clone, Debug, PartialEq, Eq)]
-pub(crate) struct CardButton {
+pub struct CardButton {
     pub offer: Offer,
     pub turn: Turn,
     /// Whether this is the node's natural next move. Other buttons appear on hover, focus or tap.

@@ -4,13 +4,13 @@ pub(super) mod buttons;
 pub(super) mod timers;
 
 use super::protocols::depiction;
-use crate::protocol::store::Operation;
-use crate::protocol::{Act, Link, NodeId, Role, Timer};
-use crate::scene::View;
-use crate::scene::narration::operation_of;
-use crate::scene::typesetting::abbreviated;
-use crate::sim::{Event, MsgId, World};
-use crate::text::say;
+use crate::View;
+use crate::narration::operation_of;
+use crate::typesetting::abbreviated;
+use protocol::store::Operation;
+use protocol::{Act, Link, NodeId, Role, Timer};
+use sim::{Event, MsgId, World};
+use text::say;
 use timers::timer_label;
 
 /// A selectable element of the stage.
@@ -185,7 +185,7 @@ fn node_offers(view: &View<'_>, node: NodeId) -> Vec<Offer> {
         offer(Verb::Crash, "offer-crash", Event::Crash(node))
     });
     if world.is_down(node)
-        && crate::scene::fields::field_rows(&view.notation(), world, node).iter().any(|row| row.is_stable)
+        && crate::fields::field_rows(&view.notation(), world, node).iter().any(|row| row.is_stable)
     {
         offers.push(offer(Verb::Wipe, "offer-wipe", Event::Wipe(node)));
     }
@@ -291,7 +291,7 @@ fn act_offer(view: &View<'_>, node: NodeId, act: Act) -> Offer {
             view.terms.say(&format!("offer-{}", act_key(act)), &[("value", value.into())])
         }
         Act::Prepare { round } => {
-            let n = notation.ballot(crate::protocol::Ballot { round, proposer: node });
+            let n = notation.ballot(protocol::Ballot { round, proposer: node });
             view.terms.say("offer-prepare", &[("n", n.into())])
         }
         Act::SendAccept => match proposed_value(view, node) {
@@ -319,11 +319,11 @@ pub(crate) fn act_key(act: Act) -> &'static str {
     }
 }
 
-/// Returns the local steps that nodes can take, in the order of [`crate::sim::World::progress`].
+/// Returns the local steps that nodes can take, in the order of [`sim::World::progress`].
 pub fn step_offers(view: &View<'_>) -> Vec<Offer> {
     let acts =
         view.world.setup().nodes().flat_map(|node| view.world.offered_acts(node).map(move |a| (node, a)));
-    let describe = |event: &Event| crate::scene::event_words(view.world, view.terms, event);
+    let describe = |event: &Event| crate::event_words(view.world, view.terms, event);
     acts.map(|(node, act)| Event::Act(node, act))
         .map(|event| Offer { verb: Verb::Act, label: describe(&event), event })
         .collect()

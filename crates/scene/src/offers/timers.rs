@@ -1,10 +1,10 @@
 //! Names a timer's button after what firing the timer would do.
 
-use crate::protocol::ladder::Server;
-use crate::protocol::{FieldKey, FieldValue, Grant, MessageKind, NodeId, NodeState, Outcome, Timer};
-use crate::scene::View;
-use crate::sim::{Event, World};
-use crate::text::say;
+use crate::View;
+use protocol::ladder::Server;
+use protocol::{FieldKey, FieldValue, Grant, MessageKind, NodeId, NodeState, Outcome, Timer};
+use sim::{Event, World};
+use text::{Vocabulary, say};
 
 /// Returns the label of a timer's button, such as "Take over". It reveals nothing while a question is open.
 pub(crate) fn timer_label(view: &View<'_>, node: NodeId, timer: Timer) -> String {

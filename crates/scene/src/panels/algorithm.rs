@@ -2,11 +2,11 @@
 
 use super::rules::{CodeLine, section};
 use super::sheet::{LineMark, SheetLine};
-use crate::protocol::{Bug, Fact, Node, NodeId, NodeSet, Rule, Setup};
-use crate::scene::protocols::depiction;
-use crate::scene::{StepGroup, View};
-use crate::sim::{History, Step};
-use crate::text::has;
+use crate::protocols::depiction;
+use crate::{StepGroup, View};
+use protocol::{Bug, Fact, Node, NodeId, NodeSet, Rule, Setup};
+use sim::{History, Step};
+use text::has;
 
 /// The section of `static/rules.txt` for single-decree Paxos, and the width of every section's indentation.
 const SINGLE_DECREE: &str = "synod-in-short";

@@ -1,11 +1,11 @@
 //! Caveats on a run or verdict: disabled rules, and faults that the search does not explore.
 
-use crate::check::{Bounds, Coverage, Milestone, Property, checks, judge, judged_properties};
-use crate::protocol::{Numbering, Setup};
-use crate::scene::{View, rule_name};
-use crate::sim::{BallotLog, EarlyExpiry, History, World};
-use crate::text::Label as _;
-use crate::text::{Notation, has, say};
+use crate::{View, rule_name};
+use check::{Bounds, Coverage, Milestone, Property, checks, judge, judged_properties};
+use protocol::{Numbering, Setup};
+use sim::{BallotLog, EarlyExpiry, History, World};
+use text::{Label as _, Vocabulary};
+use text::{Notation, has, say};
 
 /// Settings that choose a scenario or a notation, or that add a mechanism. All other choices change a rule.
 pub(crate) const NOT_RULES: [&str; 15] = [
@@ -154,7 +154,7 @@ pub(super) fn unsafe_reasons(setup: &Setup) -> Vec<String> {
 }
 
 /// If a property is violated, names the unsafe rules or the broken assumption that allow that.
-pub(crate) fn violation_cause(view: &View<'_>) -> Option<String> {
+pub fn violation_cause(view: &View<'_>) -> Option<String> {
     let rules = unsafe_rules(view.setup());
     let shares_ballot = view.setup().first_slot().is_none()
         && view.setup().numbering() == Numbering::Plain
@@ -184,7 +184,7 @@ pub(crate) fn early_expiry_words(notation: &Notation<'_>, expiry: EarlyExpiry) -
 }
 
 /// Returns a warning if the last step ended a grant too early.
-pub(crate) fn early_expiry_notice(view: &View<'_>) -> Option<String> {
+pub fn early_expiry_notice(view: &View<'_>) -> Option<String> {
     let expiry = view.world.early_expiry().filter(|expiry| expiry.step == view.world.steps())?;
     Some(format!("{}.", early_expiry_words(&view.notation(), expiry)))
 }
@@ -227,7 +227,7 @@ pub fn erratum_notice(setup: &Setup) -> Option<String> {
 }
 
 /// Returns a warning if the last step prepared a plain ballot that another proposer has used or may still use.
-pub(crate) fn shared_ballot_notice(history: &History) -> Option<String> {
+pub fn shared_ballot_notice(history: &History) -> Option<String> {
     let world = history.world();
     let line = &history.line()[..=history.position()];
     let last = history.moment(history.cursor()).step.as_deref()?;

@@ -1,11 +1,11 @@
 //! The cost of a run per request served.
 
-use crate::scene::View;
-use crate::scene::protocols::depiction;
-use crate::text::{say, tenths};
+use crate::View;
+use crate::protocols::depiction;
+use text::{say, tenths};
 
 /// Whether this protocol shows costs once it has served a request.
-pub(crate) fn has_costs(view: &View<'_>) -> bool {
+pub fn has_costs(view: &View<'_>) -> bool {
     depiction(view.setup()).style().served_key.is_some()
 }
 

@@ -1,11 +1,11 @@
 //! The ways in which a run leaves its protocol's rules or failure model. Only a run without any is covered by the proof.
 
 use super::caveats::unsafe_reasons;
-use crate::protocol::{Bug, ConfigWarning, NodeId};
-use crate::scene::rule_name;
-use crate::sim::{BallotLog, History};
-use crate::text::say;
+use crate::rule_name;
+use protocol::{Bug, ConfigWarning, NodeId};
+use sim::{BallotLog, History};
 use std::mem::discriminant;
+use text::say;
 
 #[derive(Clone, Debug)]
 pub(crate) enum Departure {

@@ -11,11 +11,11 @@ use super::narration::{describe_message, lost_text, notice_key, notice_text};
 use super::offers::timers::timer_label;
 use super::offers::{Marks, Offer, Target, offers, step_offers};
 use super::{View, description};
-use crate::protocol::{Content, MessageKind, NodeId, Role};
-use crate::sim::{Event, MsgId};
-use crate::text::Label as _;
-use crate::text::readable::readable;
-use crate::text::{Arg, say};
+use protocol::{Content, MessageKind, NodeId, Role};
+use sim::{Event, MsgId};
+use text::Label as _;
+use text::readable::readable;
+use text::{Arg, say};
 
 /// The "In flight" panel. Its entries are numbered consecutively: local steps, then messages, then timers.
 #[derive(Clone, Debug, PartialEq)]

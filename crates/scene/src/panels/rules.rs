@@ -1,10 +1,10 @@
 //! A protocol's pseudo-code, compared line by line with the base protocol that it modifies.
 
-use crate::protocol::Setup;
-use crate::scene::View;
-use crate::scene::alignment::{Aligned, align};
-use crate::scene::protocols::depiction;
-use crate::text::{code_lines, phrase, say};
+use crate::View;
+use crate::alignment::{Aligned, align};
+use crate::protocols::depiction;
+use protocol::Setup;
+use text::{code_lines, phrase, say};
 
 /// The rules of a protocol and of its base protocol, if any.
 #[derive(Clone, Debug, PartialEq, Eq)]
@@ -125,9 +125,9 @@ fn side_by_side(old: &[CodeLine], new: &[CodeLine]) -> Vec<(Option<CodeLine>, Op
 #[cfg(test)]
 mod tests {
     use super::*;
-    use crate::protocol::ladder::Rung;
-    use crate::protocol::{NodeId, Rule, Value};
-    use crate::sim::{Event, RandomSchedule, Schedule, World};
+    use protocol::ladder::Rung;
+    use protocol::{NodeId, Rule, Value};
+    use sim::{Event, RandomSchedule, Schedule, World};
     use std::collections::BTreeSet;
     use std::rc::Rc;
 

@@ -1,13 +1,13 @@
 //! The safety panel: property verdicts, chosen values and the nodes that chose them.
 
-use crate::check::{Lack, Property, Verdict, judge, judged_properties, lack};
-use crate::protocol::{NodeId, NodeSet, Outcome, Quorums, Sequence, Value};
-use crate::scene::narration::choice_text;
-use crate::scene::protocols::{Summary, depiction};
-use crate::scene::{ProspectRow, View, no_prospects, outcome_slot, prospects, value_slot};
-use crate::sim::{Choice, NumberBreach, SlotBreach};
-use crate::text::{Arg, Notation, say, state_word};
-use crate::text::{Label as _, Terms};
+use crate::narration::choice_text;
+use crate::protocols::{Summary, depiction};
+use crate::{ProspectRow, View, no_prospects, outcome_slot, prospects, value_slot};
+use check::{Lack, Property, Verdict, judge, judged_properties, lack};
+use protocol::{NodeId, NodeSet, Outcome, Quorums, Sequence, Value};
+use sim::{Choice, NumberBreach, SlotBreach};
+use text::{Arg, Notation, Vocabulary, say, state_word};
+use text::{Label as _, Terms};
 
 /// The maximum number of choices to list. The most recent are kept, since they matter most in a log.
 const CHOICES_MAX: usize = 8;
@@ -85,7 +85,7 @@ pub struct Meeting {
     /// A sentence that describes the intersection.
     pub words: String,
     /// The nodes in both quorums.
-    pub nodes: Vec<crate::protocol::NodeId>,
+    pub nodes: Vec<protocol::NodeId>,
 }
 
 /// Builds the safety panel for a view.
@@ -195,12 +195,8 @@ pub(crate) fn reason(view: &View<'_>, property: Property, verdict: &Verdict) -> 
         Verdict::Holds => String::new(),
         Verdict::Unchecked => say("unchecked-history", &[]),
         Verdict::CodeFailed(node) => {
-            let error = view
-                .world
-                .node(*node)
-                .script()
-                .and_then(|process| process.error())
-                .map(crate::text::script_error);
+            let error =
+                view.world.node(*node).script().and_then(|process| process.error()).map(text::script_error);
             say(
                 "broken-code-runs",
                 &[

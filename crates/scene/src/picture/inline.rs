@@ -1,11 +1,11 @@
 //! Pictures for articles, as `svg` elements that follow the page's theme.
 
 use super::{Motif, Subject, svg, title};
-use crate::scene::{Illustration, Size, Stretch};
+use crate::{Illustration, Size, Stretch};
 
 /// An `svg` element in which all text is escaped.
 #[derive(Clone, Debug, PartialEq)]
-pub(crate) struct InlineSvg(String);
+pub struct InlineSvg(String);
 
 impl InlineSvg {
     pub fn stage(subject: Subject<'_>, at: usize, size: Size) -> Self {
@@ -32,37 +32,37 @@ impl InlineSvg {
 
 /// Pictures of what the page shows, which hides the outcome while a question is open.
 impl InlineSvg {
-    pub fn view(view: &crate::scene::View<'_>, group: &crate::scene::StepGroup<'_>, size: Size) -> Self {
-        Self(svg::inline(&super::stage_of(view, group, size), &crate::text::say("region-network", &[])))
+    pub fn view(view: &crate::View<'_>, group: &crate::StepGroup<'_>, size: Size) -> Self {
+        Self(svg::inline(&super::stage_of(view, group, size), &text::say("region-network", &[])))
     }
 
     /// The shapes of the steps after `settled` are marked, so that the style sheet can animate them.
     pub fn animated_diagram(
-        diagram: &crate::scene::diagram::Diagram,
-        entrances: &crate::scene::diagram::Entrances,
+        diagram: &crate::diagram::Diagram,
+        entrances: &crate::diagram::Entrances,
     ) -> Self {
-        Self(svg::animated(&diagram.drawing, &crate::text::say("time-diagram", &[]), entrances))
+        Self(svg::animated(&diagram.drawing, &text::say("time-diagram", &[]), entrances))
     }
 
     /// Draws a diagram for print, with its answer to *Why?* below it.
-    pub fn explained_diagram(diagram: crate::scene::diagram::Diagram) -> Self {
+    pub fn explained_diagram(diagram: crate::diagram::Diagram) -> Self {
         let drawing = match &diagram.explanation {
-            Some(text) => super::with_lines(diagram.drawing, text, crate::scene::Ink::CardText),
+            Some(text) => super::with_lines(diagram.drawing, text, crate::Ink::CardText),
             None => diagram.drawing,
         };
-        Self(svg::inline(&drawing, &crate::text::say("time-diagram", &[])))
+        Self(svg::inline(&drawing, &text::say("time-diagram", &[])))
     }
 
-    pub fn chart(chart: &crate::scene::measurement::Chart<'_>) -> Self {
+    pub fn chart(chart: &crate::measurement::Chart<'_>) -> Self {
         Self(svg::inline(&chart.drawing(), &chart.title()))
     }
 
-    pub fn grid(grid: &crate::scene::Grid) -> Self {
+    pub fn grid(grid: &crate::Grid) -> Self {
         let lines = match grid.rows.len() {
             ..=4 => 3,
             5..=6 => 2,
             _ => 1,
         };
-        Self(svg::inline(&grid.sketch(crate::scene::GridFit::Tight(lines)), &grid.kind.title()))
+        Self(svg::inline(&grid.sketch(crate::GridFit::Tight(lines)), &grid.kind.title()))
     }
 }

@@ -1,10 +1,10 @@
 //! Writes a run as a Mermaid sequence diagram.
 
 use super::{Subject, Theme, warning::warning};
-use crate::protocol::NodeId;
-use crate::scene::Stretch;
-use crate::scene::sequence::{Arrow, SequenceLine, sequence};
-use crate::text::{Notation, grouped, say};
+use crate::Stretch;
+use crate::sequence::{Arrow, SequenceLine, sequence};
+use protocol::NodeId;
+use text::{Notation, grouped, say};
 
 /// Writes a range of steps as a `sequenceDiagram`.
 pub(super) fn mermaid(subject: Subject<'_>, stretch: Stretch, theme: Theme, title: &str) -> String {

@@ -7,7 +7,7 @@
 //! only on the run and the options. Its coordinates use only arithmetic and square roots, which give the same result on
 //! every platform.
 
-pub(crate) mod inline;
+pub mod inline;
 mod latex;
 mod mermaid;
 mod number;
@@ -24,15 +24,15 @@ pub use palette::{Palette, Theme};
 pub use svg::{FONTS, svg};
 use tikz::Fit;
 
-use crate::scene::causes::Why;
-use crate::scene::diagram::{self, Diagram, Story, Window};
-use crate::scene::measurement::{Chart, question};
-use crate::scene::{
+use crate::causes::Why;
+use crate::diagram::{self, Diagram, Story, Window};
+use crate::measurement::{Chart, question};
+use crate::{
     Anchor, Drawing, Grid, GridWindow, Ink, Lanes, Medium, Part, Point, Shape, Size, StageLayout, StepGroup,
     Stretch, View, grid, safety,
 };
-use crate::sim::{Distribution, History, Measurement};
-use crate::text::{Arg, Terms, say};
+use sim::{Distribution, History, Measurement};
+use text::{Arg, Terms, say};
 use warning::{warning, with_lines, with_warning};
 
 /// The run to export, with its display settings.
@@ -151,8 +151,7 @@ fn table(subject: Subject<'_>, at: usize) -> Option<(Drawing, String)> {
     history.seek(at);
     let view = View { hidden: subject.lanes.hidden(), ..View::of(&history, subject.terms) };
     let grid = whole_grid(&history, &view)?;
-    let drawing =
-        with_warning(grid.sketch(crate::scene::GridFit::Roomy), warning(&history, subject.terms, at));
+    let drawing = with_warning(grid.sketch(crate::GridFit::Roomy), warning(&history, subject.terms, at));
     Some((drawing, format!("{}: {}", grid.kind.title(), subject.title)))
 }
 
@@ -181,8 +180,8 @@ fn with_summary(mut drawing: Drawing, view: &View<'_>) -> Drawing {
     let at = Point { x: drawing.size.width / 2.0, y: drawing.size.height - 12.0 };
     let shown = [safety.leaders_words.unwrap_or_default(), safety.chosen_words];
     let shown: Vec<String> = shown.into_iter().filter(|text| !text.is_empty()).collect();
-    let text = crate::scene::typesetting::Font::STAGE_BOLD
-        .truncated(&shown.join(" · "), drawing.size.width / drawing.unit);
+    let text =
+        crate::typesetting::Font::STAGE_BOLD.truncated(&shown.join(" · "), drawing.size.width / drawing.unit);
     let summary = Shape::Text(at, Anchor::Middle, text);
     let ink = match (safety.chosen.is_empty(), safety.choice_holds) {
         (true, _) => Ink::Quiet,

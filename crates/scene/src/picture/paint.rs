@@ -1,10 +1,10 @@
 //! The style of each `Ink`, shared by SVG and TikZ.
 
 use super::Palette;
-use crate::protocol::MessageKind;
-use crate::scene::diagram::{DiagramInk, Glow, Tone};
-use crate::scene::typesetting::Weight;
-use crate::scene::{CellState, Emphasis, Ink, Part, PieceKind, Tint};
+use crate::diagram::{DiagramInk, Glow, Tone};
+use crate::typesetting::Weight;
+use crate::{CellState, Emphasis, Ink, Part, PieceKind, Tint};
+use protocol::MessageKind;
 
 /// The style of a shape. Colours are token names, and lengths are pixels at unit 1.
 #[derive(Clone, Debug, Default, PartialEq)]

@@ -1,9 +1,9 @@
 //! Reads colours, dashes, corner radii and fonts from `static/styles/tokens.css`, so that exports match the page.
 
-use crate::protocol::MessageKind;
+use protocol::MessageKind;
 
 /// The style sheet that defines the page's design tokens.
-const TOKENS: &str = include_str!("../../static/styles/tokens.css");
+const TOKENS: &str = include_str!("../../../../static/styles/tokens.css");
 
 /// The colour theme of a picture.
 #[derive(Clone, Copy, Debug, Default, PartialEq, Eq, serde::Serialize, serde::Deserialize)]

@@ -3,9 +3,9 @@
 use super::number::number;
 use super::paint::{Face, Paint, paint};
 use super::{Palette, Theme};
-use crate::protocol::MessageKind;
-use crate::scene::diagram::Entrances;
-use crate::scene::{Anchor, Drawing, Ink, Part, Point, Rect, Shape};
+use crate::diagram::Entrances;
+use crate::{Anchor, Drawing, Ink, Part, Point, Rect, Shape};
+use protocol::MessageKind;
 
 /// The embedded fonts as CSS (`static/fonts/`). Missing glyphs fall back to the page's fonts.
 pub const FONTS: &str = include_str!(concat!(env!("OUT_DIR"), "/fonts.css"));

@@ -4,8 +4,8 @@ use super::number::{decimal, number};
 use super::paint::{Face, Paint, paint};
 use super::svg::corners;
 use super::{Palette, Theme, latex};
-use crate::protocol::Set;
-use crate::scene::{Anchor, Drawing, Ink, Part, Point, Rect, Shape};
+use crate::{Anchor, Drawing, Ink, Part, Point, Rect, Shape};
+use protocol::Set;
 
 /// Whether the TikZ output is a fragment or a complete document.
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]

@@ -1,9 +1,9 @@
 //! The line below a picture of a violation. Without it, a counterexample on a slide would pass for the real protocol.
 
-use crate::scene::typesetting::Font;
-use crate::scene::{Anchor, Drawing, Ink, Part, Point, Shape, View, violation_cause};
-use crate::sim::History;
-use crate::text::Terms;
+use crate::typesetting::Font;
+use crate::{Anchor, Drawing, Ink, Part, Point, Shape, View, violation_cause};
+use sim::History;
+use text::Terms;
 
 /// The height of a line, in pixels at unit 1.
 const LINE: f32 = 17.0;

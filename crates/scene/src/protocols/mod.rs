@@ -14,12 +14,12 @@ use super::View;
 use super::stage::card::{CardBuilder, Line};
 use super::stage::card_size::{Samples, Template};
 use super::stage::refusals::Refusal;
-use crate::protocol::{Ballot, MessageKind, NodeId, Role, Rule, Setup, Value};
-use crate::sim::{Step, World};
+use protocol::{Ballot, MessageKind, NodeId, Role, Rule, Setup, Value};
+use sim::{Step, World};
 use std::ops::RangeInclusive;
 
 /// The display of a protocol.
-pub(crate) trait Depiction {
+pub trait Depiction {
     fn style(&self) -> Style;
 
     /// Returns the headline and lines of a node's card.
@@ -31,7 +31,7 @@ pub(crate) trait Depiction {
     }
 
     /// The settings of the single-decree Paxos that the nodes run. The stage then draws its ballots, and needs no template.
-    fn paxos(&self) -> Option<&crate::protocol::synod::Config> {
+    fn paxos(&self) -> Option<&protocol::synod::Config> {
         None
     }
 
@@ -108,7 +108,7 @@ pub(crate) trait Depiction {
 /// The catalogue key of each section of the rules card, with the attributes that hold its rules.
 pub(crate) type RuleCard = &'static [(&'static str, &'static [&'static str])];
 
-pub(crate) const PAXOS_RULES: RuleCard = &[
+pub const PAXOS_RULES: RuleCard = &[
     ("rulecard-proposer", &["prepare", "propose"]),
     ("rulecard-acceptor", &["promise", "accept", "refuse"]),
     ("rulecard-learner", &["chosen"]),
@@ -116,7 +116,7 @@ pub(crate) const PAXOS_RULES: RuleCard = &[
     ("rulecard-log", &["prepare", "repair", "execute", "commit"]),
 ];
 
-pub(crate) fn depiction(setup: &Setup) -> &dyn Depiction {
+pub fn depiction(setup: &Setup) -> &dyn Depiction {
     match setup {
         Setup::Synod(config) => config,
         Setup::Attempt(config) => config,
@@ -132,7 +132,7 @@ pub(crate) fn depiction(setup: &Setup) -> &dyn Depiction {
 
 /// What a rule means in terms that all protocols share. Observations cover only what the properties need.
 #[derive(Clone, Debug, PartialEq)]
-pub(crate) enum Achievement {
+pub enum Achievement {
     Promised(Ballot),
     /// The node has stored entries, of which this is the last.
     Stored {
@@ -154,7 +154,7 @@ pub(crate) fn achievements<'a>(setup: &'a Setup, step: &'a Step) -> impl Iterato
     step.rules.iter().filter_map(|(node, rule)| depiction(setup).achievement(*node, rule))
 }
 
-pub(crate) struct Style {
+pub struct Style {
     pub summary: Summary,
     pub entries: Option<LogStyle>,
     /// Whether a ring of nodes leaves space for messages that a node sends to itself.
@@ -173,7 +173,7 @@ pub(crate) struct Style {
 
 /// The result that a run works towards.
 #[derive(PartialEq, Eq)]
-pub(crate) enum Summary {
+pub enum Summary {
     Value,
     Leader,
     Slots,
@@ -182,7 +182,7 @@ pub(crate) enum Summary {
 
 /// The way the log grid labels and colours its entries.
 #[derive(PartialEq, Eq)]
-pub(crate) enum LogStyle {
+pub enum LogStyle {
     /// Every entry has a ballot.
     Ballots,
     /// Entries have a round, once the protocol has rounds.
@@ -193,7 +193,7 @@ pub(crate) enum LogStyle {
     Terms,
 }
 
-pub(crate) struct ChangeOfMembers {
+pub struct ChangeOfMembers {
     /// The slots for which the leader may propose. There are none without a leader.
     pub window: Option<RangeInclusive<u32>>,
     /// It is known once a server has executed the change.
@@ -208,7 +208,7 @@ impl ChangeOfMembers {
 }
 
 /// The sections of `static/rules.txt` to show.
-pub(crate) struct Pseudocode {
+pub struct Pseudocode {
     pub section: &'static str,
     pub appendix: Option<&'static str>,
     /// The whole protocol on one slide, if each slot of its log is an instance of Paxos.

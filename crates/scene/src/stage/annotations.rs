@@ -6,10 +6,10 @@ use super::fit::{Brevity, Fitter, LINE_HEIGHT};
 use super::frame::Frame;
 use super::piece::PieceKind;
 use super::{Column, NodeLayout, Point, Rect};
-use crate::protocol::{Role, saturating_u32};
-use crate::scene::typesetting::{Font, Placer};
-use crate::scene::{Severity, View};
-use crate::text::say;
+use crate::typesetting::{Font, Placer};
+use crate::{Severity, View};
+use protocol::{Role, saturating_u32};
+use text::say;
 
 const SPACING: f32 = 3.0;
 const TAG_PADDING: f32 = 12.0;
@@ -17,7 +17,7 @@ const TEXT_HEIGHT: f32 = 16.0;
 
 /// A line of text and its bounds.
 #[derive(Clone, Debug, PartialEq)]
-pub(crate) struct Note {
+pub struct Note {
     pub text: String,
     pub rect: Rect,
 }

@@ -7,10 +7,10 @@ use super::node::Face;
 use super::rows::NOTE_HEIGHT;
 use super::style::{PHONE_WIDTH, Style, styles};
 use super::tray::{SIDE_WIDTH, TrayPlace, Trays};
-use crate::protocol::{NodeId, Role, Setup};
-use crate::scene::protocols::depiction;
-use crate::scene::typesetting::count;
-use crate::scene::{Column, Point, Rect, Size, View};
+use crate::protocols::depiction;
+use crate::typesetting::count;
+use crate::{Column, Point, Rect, Size, View};
+use protocol::{NodeId, Role, Setup};
 
 /// The space above the column titles, which does not scale.
 pub(super) const HEADER: f32 = 6.0;
@@ -101,7 +101,7 @@ impl Group {
 }
 
 /// The space that a stage offers its cards and messages.
-pub(crate) struct Room {
+pub struct Room {
     /// The font size of the cards, in pixels.
     pub font_size: f32,
     /// The least distance between columns, in pixels at unit 1.
@@ -111,7 +111,7 @@ pub(crate) struct Room {
 }
 
 /// Returns the space on a stage of this size.
-pub(crate) fn stage_room(view: &View<'_>, size: Size, medium: Medium) -> Room {
+pub fn stage_room(view: &View<'_>, size: Size, medium: Medium) -> Room {
     let Style { unit, gap, trays, .. } =
         Arrangement::best(view.setup(), &groups(view, size), size, medium).style;
     Room { font_size: 13.0 * unit, gap, has_short_trays: trays == Trays::Short }
@@ -153,7 +153,7 @@ impl Frame {
                 .collect(),
             columns: columns
                 .into_iter()
-                .map(|(role, x)| Column { title: crate::text::plural_role(role), x })
+                .map(|(role, x)| Column { title: text::plural_role(role), x })
                 .collect(),
             rects,
             buttons: Vec::new(),

@@ -1,11 +1,11 @@
 //! The content of a node's card: abbreviated state in the deck's notation, with marks that are legible on a projector.
 
-use crate::protocol::{Count, Field, FieldKey, FieldValue, NodeId, Proposal, Role, Value};
-use crate::scene::fields::{FieldRow, field_rows, tally};
-use crate::scene::protocols::depiction;
-use crate::scene::{View, node_slot, owner_slot, value_slot};
-use crate::text::Label as _;
-use crate::text::say;
+use crate::fields::{FieldRow, field_rows, tally};
+use crate::protocols::depiction;
+use crate::{View, node_slot, owner_slot, value_slot};
+use protocol::{Count, Field, FieldKey, FieldValue, NodeId, Proposal, Role, Value};
+use text::Label as _;
+use text::say;
 
 /// A node's card.
 #[derive(Clone, Debug, PartialEq)]
@@ -167,7 +167,7 @@ fn describe_state(view: &View<'_>, node: NodeId) -> String {
     rows.iter().map(FieldRow::text).collect::<Vec<_>>().join(", ")
 }
 
-pub(crate) struct CardBuilder<'a> {
+pub struct CardBuilder<'a> {
     pub view: &'a View<'a>,
     pub node: NodeId,
     fields: &'a [Field],

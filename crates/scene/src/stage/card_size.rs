@@ -5,18 +5,18 @@
 
 use super::card::{Dots, Line, ValuePill};
 use super::fit::{Brevity, Fitter, GAP, LINE_HEIGHT, PADDING_X, PADDING_Y, head_width, line_width};
-use crate::protocol::{Ballot, NodeId, Role, Setup};
-use crate::scene::protocols::depiction;
-use crate::scene::typesetting::{Font, ShortForms};
-use crate::scene::{Face, View};
-use crate::text::say;
+use crate::protocols::depiction;
+use crate::typesetting::{Font, ShortForms};
+use crate::{Face, View};
+use protocol::{Ballot, NodeId, Role, Setup};
+use text::say;
 
 /// A typical command of a client.
 const COMMAND: &str = "m4";
 
 /// The longest content to expect on a role's cards.
 #[derive(Default)]
-pub(crate) struct Template {
+pub struct Template {
     pub headlines: Vec<String>,
     /// In a log's row, the first line is the one below the name.
     pub lines: Vec<Line>,
@@ -25,7 +25,7 @@ pub(crate) struct Template {
 }
 
 /// Builds the lines of a [`Template`] from the cluster's widest ballot and value. Labels are given by their catalogue keys.
-pub(crate) struct Samples<'a> {
+pub struct Samples<'a> {
     view: &'a View<'a>,
     ballot: String,
     value: String,

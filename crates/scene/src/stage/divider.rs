@@ -5,7 +5,7 @@ use super::arrange::sin_cos;
 use super::outline::{corners_of, encloses, outline};
 use super::partitions::Region;
 use super::{NodeLayout, Point, Rect, StageLayout, Wire};
-use crate::scene::drawing::distance;
+use crate::drawing::distance;
 
 /// The number of directions to try for a straight line.
 const DIRECTIONS: u8 = 36;
@@ -95,7 +95,7 @@ impl StageLayout {
 
 impl Wire {
     /// Whether the link is cut because its ends are on different sides, so that it needs no mark of its own.
-    pub(crate) fn crosses_partition(&self, regions: &[Region]) -> bool {
+    pub fn crosses_partition(&self, regions: &[Region]) -> bool {
         let side = |node| regions.iter().position(|region| region.nodes.contains(&node));
         matches!((side(self.link.low), side(self.link.high)), (Some(one), Some(other)) if one != other)
     }

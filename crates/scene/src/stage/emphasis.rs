@@ -1,9 +1,9 @@
 //! Decides which messages in flight stand out, and which stay in the background.
 
 use super::{Medium, Recent};
-use crate::protocol::{Ballot, MessageKind, NodeId, Role};
-use crate::scene::View;
-use crate::sim::Packet;
+use crate::View;
+use protocol::{Ballot, MessageKind, NodeId, Role};
+use sim::Packet;
 
 /// The maximum number of exchanges in the foreground, besides those that the last or next step concerns.
 const FOREGROUND_MAX: usize = 3;
@@ -13,7 +13,7 @@ const SEARCHED_MAX: usize = 64;
 /// How much attention a message draws.
 #[derive(Clone, Copy, Debug, PartialEq, Eq, strum::IntoStaticStr)]
 #[strum(serialize_all = "kebab-case")]
-pub(crate) enum Prominence {
+pub enum Prominence {
     Usual,
     /// An older round. It has one label and thin arrows.
     Background,
@@ -60,7 +60,7 @@ impl Exchange {
 }
 
 /// Whether messages of this kind answer a request, and are therefore drawn outlined.
-pub(crate) fn is_reply(kind: MessageKind) -> bool {
+pub fn is_reply(kind: MessageKind) -> bool {
     kind.is_answer() || kind == MessageKind::Reply
 }
 

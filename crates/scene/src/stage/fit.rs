@@ -3,10 +3,10 @@
 use super::card::{Card, Line};
 use super::logs::measures::LINES_MAX;
 use super::piece::Piece;
-use crate::protocol::Role;
-use crate::scene::typesetting::{Font, ShortForms, count};
-use crate::scene::{Face, NodeLayout, StageLayout, View};
-use crate::text::say;
+use crate::typesetting::{Font, ShortForms, count};
+use crate::{Face, NodeLayout, StageLayout, View};
+use protocol::Role;
+use text::say;
 
 pub(super) const LINE_HEIGHT: f32 = 18.0;
 pub(super) const PADDING_Y: f32 = 12.0;
@@ -18,7 +18,7 @@ pub(super) const DOT: f32 = 10.0;
 pub(super) const VALUE_PADDING: f32 = 10.0;
 /// The number of characters of a name or value where there is room, and where there is little.
 pub(super) const USUAL_LENGTH: usize = 12;
-pub(crate) const SHORT_LENGTH: usize = 7;
+pub const SHORT_LENGTH: usize = 7;
 /// The width of a list or a result in its shortest form. The inspector has the rest.
 const TEXT_WIDTH_MAX: f32 = 90.0;
 

@@ -7,10 +7,10 @@ use super::route::Curve;
 use super::style::PHONE_WIDTH;
 use super::tray::{TrayPlace, Trays};
 use super::{Column, Size, Wire};
-use crate::protocol::{Link, NodeId, NodeSet, Role};
-use crate::scene::View;
-use crate::scene::drawing::distance;
-use crate::scene::typesetting::{Placer, count};
+use crate::View;
+use crate::drawing::distance;
+use crate::typesetting::{Placer, count};
+use protocol::{Link, NodeId, NodeSet, Role};
 
 /// The positions of the cards.
 pub(crate) struct Frame {

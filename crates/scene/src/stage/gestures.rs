@@ -1,10 +1,10 @@
 //! What a drag on the stage means: a message is delivered or lost, or a line partitions the nodes.
 
 use super::{Point, StageLayout};
-use crate::protocol::{NodeId, NodeSet};
-use crate::scene::Verb;
-use crate::scene::drawing::distance;
-use crate::sim::{Event, MsgId};
+use crate::Verb;
+use crate::drawing::distance;
+use protocol::{NodeId, NodeSet};
+use sim::{Event, MsgId};
 
 /// How close to its receiver a message is delivered, and how far from its route it is lost, at unit 1.
 const DELIVERY_REACH: f32 = 12.0;

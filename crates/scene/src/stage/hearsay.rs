@@ -5,10 +5,10 @@ use super::fit::{GAP, LINE_HEIGHT};
 use super::node::NodeLayout;
 use super::piece::{Piece, PieceKind, Tint};
 use super::{Point, Rect};
-use crate::protocol::NodeId;
-use crate::scene::node_view::{hearsay, last_heard};
-use crate::scene::{View, node_slot};
-use crate::text::{Label as _, say};
+use crate::node_view::{hearsay, last_heard};
+use crate::{View, node_slot};
+use protocol::NodeId;
+use text::{Label as _, say};
 
 /// How much of a node the stage shows.
 #[derive(Clone, Copy, Debug, PartialEq, Eq, strum::IntoStaticStr)]

@@ -4,11 +4,11 @@ use super::Size;
 use super::card::{ValuePill, vote_pill};
 use super::emphasis::is_reply;
 use super::fit::{SHORT_LENGTH, USUAL_LENGTH, pill_width};
-use crate::protocol::{Ballot, Content, Message, MessageKind, NodeSet, Proposal, Role, Value};
-use crate::scene::typesetting::{Font, ShortForms, count};
-use crate::scene::{View, value_slot};
-use crate::sim::Packet;
-use crate::text::{Notation, say};
+use crate::typesetting::{Font, ShortForms, count};
+use crate::{View, value_slot};
+use protocol::{Ballot, Content, Message, MessageKind, NodeSet, Proposal, Role, Value};
+use sim::Packet;
+use text::{Notation, say};
 
 /// The height of a label's row and the paddings around all rows, at unit 1. They match `messages.css`.
 pub(super) const ROW_HEIGHT: f32 = 16.0;

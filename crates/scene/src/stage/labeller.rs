@@ -8,11 +8,11 @@ use super::place::Point;
 use super::route::Curve;
 use super::spots::{Draft, Spot, Stop, dot_size};
 use super::tokens::{Token, hue};
-use crate::protocol::Role;
-use crate::scene::View;
-use crate::scene::narration::describe_message;
-use crate::scene::typesetting::Placer;
-use crate::sim::Packet;
+use crate::View;
+use crate::narration::describe_message;
+use crate::typesetting::Placer;
+use protocol::Role;
+use sim::Packet;
 
 /// The reach of a dot that finds no room on its route.
 const FAR_REACH: f32 = 2.6;

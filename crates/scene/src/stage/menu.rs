@@ -2,7 +2,7 @@
 
 use super::popover::{Axis, Obstacle, next_to};
 use super::{Rect, Size, StageLayout};
-use crate::scene::Target;
+use crate::Target;
 
 /// The size of the spot at which a link is selected, in pixels.
 const LINK_SPOT: f32 = 20.0;

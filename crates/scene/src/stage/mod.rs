@@ -9,8 +9,8 @@ pub(crate) mod ballots;
 pub(crate) mod card;
 pub(crate) mod card_size;
 mod divider;
-pub(crate) mod emphasis;
-pub(crate) mod fit;
+pub mod emphasis;
+pub mod fit;
 pub(crate) mod frame;
 pub(crate) mod gestures;
 pub(crate) mod hearsay;
@@ -18,13 +18,13 @@ pub(crate) mod label;
 mod labeller;
 mod logs;
 mod menu;
-pub(crate) mod node;
+pub mod node;
 mod outline;
 pub(crate) mod partitions;
 pub(crate) mod piece;
 pub(crate) mod place;
-pub(crate) mod popover;
-pub(crate) mod refusals;
+pub mod popover;
+pub mod refusals;
 pub(crate) mod reports;
 mod rounds;
 pub(crate) mod route;
@@ -34,11 +34,9 @@ mod spots;
 mod style;
 mod timed_tokens;
 pub(crate) mod tokens;
-pub(crate) mod tray;
+pub mod tray;
 
 use super::{Flow, StepGroup, View};
-use crate::protocol::{Link, NodeId};
-use crate::sim::{Choice, MsgId, Packet, Restrictions, Step};
 use annotations::Note;
 use arrange::Medium;
 use ballots::{BallotColumn, Ribbon};
@@ -46,8 +44,10 @@ use frame::Frame;
 use node::{Effect, NodeLayout};
 use piece::{Cue, Piece};
 use place::{Point, Rect};
+use protocol::{Link, NodeId};
 use route::Curve;
 use rows::Surroundings;
+use sim::{Choice, MsgId, Packet, Restrictions, Step};
 use tokens::Token;
 
 /// The size of the stage in CSS pixels.
@@ -89,7 +89,7 @@ pub struct StageLayout {
     /// The number of in-flight messages that are omitted for lack of space.
     pub hidden: usize,
     /// The note that gives that number.
-    pub(crate) overflow: Option<Note>,
+    pub overflow: Option<Note>,
 }
 
 /// A column of nodes.
@@ -114,7 +114,7 @@ pub struct Wire {
 
 /// What the page knows about a stage, besides the run.
 #[derive(Clone, Copy, Default)]
-pub(crate) struct StageContext<'a> {
+pub struct StageContext<'a> {
     /// The time that passes in a timed run.
     pub flow: Option<Flow>,
     /// The stage that was shown before.
@@ -184,7 +184,7 @@ impl StageLayout {
     }
 
     /// Like [`StageLayout::new`], while time passes in a timed run, or after an earlier stage.
-    pub(crate) fn during(
+    pub fn during(
         view: &View<'_>,
         group: &StepGroup<'_>,
         size: Size,

@@ -12,11 +12,11 @@ use super::refusals::{RefusalTag, refusal_at};
 use super::reports::{descriptions, reports};
 use super::rows::{Ends, Rows};
 use super::tray::PlacedButton;
-use crate::protocol::{NodeId, Role, Timer, saturating_u32};
-use crate::scene::typesetting::Font;
-use crate::scene::{Flow, View, value_slot};
-use crate::sim::{Event, World};
-use crate::text::say;
+use crate::typesetting::Font;
+use crate::{Flow, View, value_slot};
+use protocol::{NodeId, Role, Timer, saturating_u32};
+use sim::{Event, World};
+use text::say;
 
 /// A node's card and its position.
 #[derive(Clone, Debug, PartialEq)]
@@ -38,16 +38,16 @@ pub struct NodeLayout {
     pub effect: Option<Effect>,
     /// The card together with the room for its buttons.
     pub(crate) footprint: Rect,
-    pub(crate) countdown: Option<Countdown>,
-    pub(crate) buttons: Vec<PlacedButton>,
+    pub countdown: Option<Countdown>,
+    pub buttons: Vec<PlacedButton>,
     /// The refusal as it is drawn.
-    pub(crate) tag: Option<Note>,
+    pub tag: Option<Note>,
     /// The free width beside the name and the headline, at unit 1.
     pub(crate) head_room: f32,
     /// Whether a button leaves no room for the text beside the name.
-    pub(crate) is_heading_covered: bool,
+    pub is_heading_covered: bool,
     /// Whether the node leads, and no other has been elected since.
-    pub(crate) is_leader: bool,
+    pub is_leader: bool,
 }
 
 /// The way in which a card shows its node's state.
@@ -66,7 +66,7 @@ pub enum Face {
 
 /// The time left on a node's election or retry timer, in percent of the longest timeout.
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
-pub(crate) struct Countdown {
+pub struct Countdown {
     pub now: u32,
     /// The time left just before the next step, which may follow a quiet spell.
     pub next: u32,
@@ -74,13 +74,13 @@ pub(crate) struct Countdown {
 
 impl NodeLayout {
     /// Whether the heading is filled with the node's colour, because it runs ballots.
-    pub(crate) fn has_banner(&self) -> bool {
+    pub fn has_banner(&self) -> bool {
         let leads = self.is_leader || self.card.role == Role::Proposer;
         leads && self.face != Face::Row && self.card.owner.is_some() && !self.card.is_down
     }
 
     /// Returns the words for the tick of a node that has helped to choose a value. A full heading has only the tick.
-    pub(crate) fn quorum_mark(&self, is_in_both: bool) -> Option<String> {
+    pub fn quorum_mark(&self, is_in_both: bool) -> Option<String> {
         const TICK_WIDTH: f32 = 20.0;
         let keys =
             is_in_both.then_some("card-meets-short").into_iter().chain(["card-in-quorum", "card-quorum"]);

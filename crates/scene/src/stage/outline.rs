@@ -2,7 +2,7 @@
 
 use super::route::Curve;
 use super::{Point, Rect};
-use crate::scene::drawing::distance;
+use crate::drawing::distance;
 
 /// How far the line bends from its straight way between two cards towards the line between their centres.
 const WAIST: f32 = 0.9;

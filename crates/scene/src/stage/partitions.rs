@@ -1,8 +1,8 @@
 //! A partition as regions: each point of the stage belongs to the side of its nearest card.
 
-use crate::protocol::{Link, NodeId, Role};
-use crate::scene::drawing::distance;
-use crate::scene::{NodeLayout, Point, Size, StageLayout};
+use crate::drawing::distance;
+use crate::{NodeLayout, Point, Size, StageLayout};
+use protocol::{Link, NodeId, Role};
 
 /// One side of a partition.
 #[derive(Clone, Debug, PartialEq)]

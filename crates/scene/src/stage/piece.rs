@@ -3,7 +3,7 @@
 //! Each is a box with at most one line of text. The page and the exports differ only in how they paint it.
 
 use super::{Point, Rect};
-use crate::scene::typesetting::{Font, ShortForms};
+use crate::typesetting::{Font, ShortForms};
 
 /// A piece in its place.
 #[derive(Clone, Debug, PartialEq)]

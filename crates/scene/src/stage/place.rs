@@ -54,7 +54,7 @@ impl Rect {
         self.x + self.width
     }
 
-    pub(crate) fn bottom(&self) -> f32 {
+    pub fn bottom(&self) -> f32 {
         self.y + self.height
     }
 
@@ -64,7 +64,8 @@ impl Rect {
     }
 
     /// Returns the rectangle with each edge moved inwards.
-    pub(crate) fn inset(&self, by: f32) -> Rect {
+    #[must_use]
+    pub fn inset(&self, by: f32) -> Rect {
         Rect::around(self.centre(), self.width - 2.0 * by, self.height - 2.0 * by)
     }
 

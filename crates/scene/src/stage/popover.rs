@@ -1,7 +1,7 @@
 //! Places a popover, such as a menu or a tour hint. It always lies next to its subject, on the side where it hides the least.
 
 use super::place::{Point, Rect, bounded};
-use crate::scene::Size;
+use crate::Size;
 
 /// The gap between a popover and its subject, and the least one to the window's edge, in CSS pixels.
 const GAP: f32 = 8.0;
@@ -13,7 +13,7 @@ const CONTACT: f32 = 12.0;
 
 /// Something that a popover should not hide.
 #[derive(Clone, Copy)]
-pub(crate) struct Obstacle {
+pub struct Obstacle {
     rect: Rect,
     /// The cost of hiding all of it.
     cost: f32,
@@ -40,7 +40,7 @@ impl Obstacle {
 
 /// The sides to try first.
 #[derive(Clone, Copy, PartialEq)]
-pub(crate) enum Axis {
+pub enum Axis {
     /// Below, then above.
     Vertical,
     /// To the right, then to the left.
@@ -55,13 +55,7 @@ pub fn beside(target: Rect, popover: Size, obstacles: &[Rect], window: Size) -> 
     Point { x, y }
 }
 
-pub(crate) fn next_to(
-    subject: Rect,
-    popover: Size,
-    axis: Axis,
-    obstacles: &[Obstacle],
-    window: Size,
-) -> Rect {
+pub fn next_to(subject: Rect, popover: Size, axis: Axis, obstacles: &[Obstacle], window: Size) -> Rect {
     let Size { width, height } = popover;
     let in_window = |corner: Point| Rect {
         x: bounded(corner.x, MARGIN, window.width - width - MARGIN),

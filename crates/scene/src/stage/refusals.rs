@@ -1,13 +1,13 @@
 //! Short labels explaining why a node rejected or ignored a message.
 
-use crate::protocol::{Ballot, Fact, NodeId, Setup};
-use crate::scene::protocols::depiction;
-use crate::sim::Step;
-use crate::text::{Notation, say};
+use crate::protocols::depiction;
+use protocol::{Ballot, Fact, NodeId, Setup};
+use sim::Step;
 use std::cmp::Ordering;
+use text::{Notation, say};
 
 /// The reason why a rule does not act on a message.
-pub(crate) enum Refusal {
+pub enum Refusal {
     Outranked,
     Stale,
     Late,
@@ -30,7 +30,7 @@ impl Refusal {
 
 /// The earlier step of its own because of which a node refuses a message.
 #[derive(Clone, Copy)]
-pub(crate) enum Ground {
+pub enum Ground {
     /// It has promised this ballot.
     Ballot(Ballot),
     /// It has entered this term.
@@ -47,7 +47,7 @@ pub(crate) enum Ground {
 }
 
 /// Returns `None` unless a step refuses a message.
-pub(crate) fn ground(setup: &Setup, step: &Step) -> Option<Ground> {
+pub fn ground(setup: &Setup, step: &Step) -> Option<Ground> {
     step.rules.iter().find_map(|(_, rule)| match depiction(setup).refusal(rule).filter(Refusal::denies)? {
         Refusal::Outranked => {
             let (theirs, own) = compared_ballots(&rule.facts())?;
@@ -87,7 +87,7 @@ pub(crate) fn refusal_at(notation: &Notation<'_>, steps: &[&Step], node: NodeId)
     refused.or_else(|| tags.first()?.as_ref().filter(|_| tags.iter().all(Option::is_some))).cloned()
 }
 
-pub(crate) fn refusal(notation: &Notation<'_>, step: &Step) -> Option<RefusalTag> {
+pub fn refusal(notation: &Notation<'_>, step: &Step) -> Option<RefusalTag> {
     step.rules.iter().find_map(|(_, rule)| {
         let (key, severity) = match depiction(notation.setup).refusal(rule)? {
             Refusal::Outranked => return comparison(notation, &rule.facts()),

@@ -3,13 +3,11 @@
 //! A proposer stores only the winning report, so the others are read from the promises in the history.
 
 use super::Recent;
-use crate::protocol::{
-    Act, Ballot, Content, Field, FieldKey, FieldValue, MessageKind, NodeId, Phase, Proposal,
-};
-use crate::scene::protocols::depiction;
-use crate::scene::{StepGroup, View};
-use crate::sim::World;
-use crate::text::say;
+use crate::protocols::depiction;
+use crate::{StepGroup, View};
+use protocol::{Act, Ballot, Content, Field, FieldKey, FieldValue, MessageKind, NodeId, Phase, Proposal};
+use sim::World;
+use text::say;
 
 /// The number of steps searched for a ballot's promises.
 const STEPS_MAX: usize = 500;

@@ -4,7 +4,7 @@ use super::emphasis::Exchange;
 use super::labeller::{Labeller, Thrift};
 use super::spots::Draft;
 use super::tokens::Token;
-use crate::protocol::MessageKind;
+use protocol::MessageKind;
 
 /// More labelled rounds than this would be a wall of text, so older ones are dots.
 const ROUNDS_MAX: usize = 8;

@@ -1,7 +1,7 @@
 //! The path of a message, from the edge of its sender's card to the edge of its receiver's.
 
 use super::place::{Point, Rect};
-use crate::scene::drawing::distance;
+use crate::drawing::distance;
 
 /// A straight line, or a cubic Bézier curve for a loop or a detour around another card.
 #[derive(Clone, Copy, Debug, PartialEq)]

@@ -9,12 +9,12 @@ use super::logs::Logs;
 use super::node::{Face, NodeLayout};
 use super::piece::{Piece, PieceKind, Tint};
 use super::{Point, Recent, Rect};
-use crate::protocol::{NodeId, NodeSet, Role, Setup};
-use crate::scene::View;
-use crate::scene::protocols::depiction;
-use crate::scene::typesetting::{Font, Placer};
-use crate::text::say;
+use crate::View;
+use crate::protocols::depiction;
+use crate::typesetting::{Font, Placer};
+use protocol::{NodeId, NodeSet, Role, Setup};
 use std::ops::Range;
+use text::say;
 
 /// The height of a heading or a note at unit 1.
 pub(super) const NOTE_HEIGHT: f32 = 17.0;

@@ -9,11 +9,11 @@ use super::card::{Card, Line};
 use super::fit::{DOT, GAP, LINE_HEIGHT, PADDING_X, line_width, pill_width};
 use super::place::{Point, Rect};
 use super::{NodeLayout, StageLayout, Wire};
-use crate::protocol::Role;
-use crate::scene::drawing::{Anchor, Drawing, Ink, Part, Shape};
-use crate::scene::typesetting::{Font, Placer, Weight, count};
-use crate::scene::{Dots, Face, Severity, TokenState, ValuePill};
-use crate::text::say;
+use crate::drawing::{Anchor, Drawing, Ink, Part, Shape};
+use crate::typesetting::{Font, Placer, Weight, count};
+use crate::{Dots, Face, Severity, TokenState, ValuePill};
+use protocol::Role;
+use text::say;
 
 /// The distance from the middle of a line to its baseline, at unit 1.
 const BASELINE: f32 = 4.6;

@@ -6,7 +6,7 @@ use super::label::{Form, Labels};
 use super::place::{POSITIONS, Point, Rect};
 use super::route::Curve;
 use super::tokens::{Token, TokenState};
-use crate::sim::Packet;
+use sim::Packet;
 
 /// The size of a dot's touch target, in pixels. It is larger than the visible dot.
 const DOT: f32 = 24.0;

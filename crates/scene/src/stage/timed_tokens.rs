@@ -6,9 +6,9 @@ use super::labeller::Labeller;
 use super::spots::{Draft, Stop};
 use super::tokens::Token;
 use super::{Rect, route::Curve};
-use crate::scene::motion::flow::{Flow, Micros};
-use crate::scene::typesetting::Placer;
-use crate::sim::Timetable;
+use crate::motion::flow::{Flow, Micros};
+use crate::typesetting::Placer;
+use sim::Timetable;
 use std::ops::Range;
 
 /// The part of its route that a token travels if no label fits between the cards.

@@ -12,10 +12,10 @@ use super::route::Curve;
 use super::spots::{Draft, Stop, dot_size};
 use super::tray::FINGER_TARGET;
 use super::{NodeLayout, Recent, Size, rounds};
-use crate::protocol::{MessageKind, NodeId, Setup};
-use crate::scene::typesetting::Placer;
-use crate::scene::{View, node_slot, owner_slot};
-use crate::sim::{Event, MsgId, Notice, Packet};
+use crate::typesetting::Placer;
+use crate::{View, node_slot, owner_slot};
+use protocol::{MessageKind, NodeId, Setup};
+use sim::{Event, MsgId, Notice, Packet};
 
 /// The maximum number of messages in flight to draw. More would be illegible, so the rest are only listed.
 const TOKENS_MAX: usize = 60;
@@ -61,11 +61,11 @@ pub struct Token {
     pub is_copy: bool,
     /// Whether the token is a dot only because an equal message carries its label.
     pub(crate) shares_label: bool,
-    pub(crate) prominence: Prominence,
+    pub prominence: Prominence,
     /// Whether there is room around the token for a finger's target.
-    pub(crate) fits_finger: bool,
+    pub fits_finger: bool,
     /// The messages that an action on the token applies to: its own, and those that share its label.
-    pub(crate) stands_for: Vec<MsgId>,
+    pub stands_for: Vec<MsgId>,
 }
 
 /// The delivery state of a message on the stage.
@@ -103,12 +103,12 @@ impl Token {
     }
 
     /// Whether the message is in the background, with a thin arrow.
-    pub(crate) fn is_faint(&self) -> bool {
+    pub fn is_faint(&self) -> bool {
         self.prominence != Prominence::Usual || self.is_dot && !self.shares_label
     }
 
     /// The length of the arrowhead on the page.
-    pub(crate) fn head_length(&self, unit: f32) -> f32 {
+    pub fn head_length(&self, unit: f32) -> f32 {
         unit * if self.is_faint() { FAINT_HEAD_LENGTH } else { HEAD_LENGTH }
     }
 
@@ -298,6 +298,6 @@ fn mark_departures(tokens: &mut [Token], recent: &Recent<'_>) {
 }
 
 /// Returns the palette index of a message's ballot's owner or, without a ballot, of the proposer whose exchange it is.
-pub(crate) fn hue(setup: &Setup, packet: &Packet) -> Option<usize> {
+pub fn hue(setup: &Setup, packet: &Packet) -> Option<usize> {
     packet.message.ballot().map(owner_slot).or_else(|| node_slot(setup, Exchange::of(packet).origin))
 }

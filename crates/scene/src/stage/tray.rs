@@ -7,13 +7,13 @@ use super::frame::Frame;
 use super::node::Face;
 use super::style::PHONE_WIDTH;
 use super::{NodeLayout, Point, Rect, Size};
-use crate::protocol::Role;
-use crate::scene::View;
-use crate::scene::offers::buttons::{CardButton, card_buttons};
-use crate::scene::stage::annotations::Note;
-use crate::scene::typesetting::{Font, Placer};
-use crate::sim::Restrictions;
-use crate::text::say;
+use crate::View;
+use crate::offers::buttons::{CardButton, card_buttons};
+use crate::stage::annotations::Note;
+use crate::typesetting::{Font, Placer};
+use protocol::Role;
+use sim::Restrictions;
+use text::say;
 
 /// The height of a row, the padding of a button, and how far a long label may widen it, at unit 1.
 const ROW_HEIGHT: f32 = 19.0;
@@ -96,7 +96,7 @@ impl Trays {
 /// Where a button lies.
 #[derive(Clone, Copy, Debug, PartialEq, Eq, strum::IntoStaticStr)]
 #[strum(serialize_all = "kebab-case")]
-pub(crate) enum Seat {
+pub enum Seat {
     FirstRow,
     SecondRow,
     /// Inside the card, to the right of its name.
@@ -107,7 +107,7 @@ pub(crate) enum Seat {
 }
 
 #[derive(Clone, Debug, PartialEq)]
-pub(crate) struct PlacedButton {
+pub struct PlacedButton {
     pub button: CardButton,
     pub seat: Seat,
     pub label: Note,

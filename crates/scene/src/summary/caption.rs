@@ -2,21 +2,16 @@
 
 use super::weight::Weight;
 use super::{Sentence, sentences, summary};
-use crate::check::first_violation;
-use crate::scene::{StepGroup, View, safety};
-use crate::text::say;
+use crate::{StepGroup, View, safety};
+use check::first_violation;
+use text::say;
 
-pub(crate) const SENTENCES_MAX: usize = 2;
+pub const SENTENCES_MAX: usize = 2;
 const SENTENCE_BREAK: &str = ". ";
 
 /// Like [`summary`], for a reader who sees the stage. It has at most `limit` sentences, and its second point only if that
 /// `fits`.
-pub(crate) fn caption(
-    view: &View<'_>,
-    group: &StepGroup<'_>,
-    limit: usize,
-    fits: &dyn Fn(&str) -> bool,
-) -> String {
+pub fn caption(view: &View<'_>, group: &StepGroup<'_>, limit: usize, fits: &dyn Fn(&str) -> bool) -> String {
     let points = points(view, group);
     // Of equal weights the latest wins.
     let mut ranked: Vec<usize> = (0..points.len()).collect();

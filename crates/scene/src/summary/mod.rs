@@ -6,11 +6,11 @@ mod weight;
 use super::narration::{choice_text, description, lost_text, notice_key, notice_text};
 use super::protocols::depiction;
 use super::{StepGroup, View};
-use crate::protocol::saturating_u32;
-use crate::protocol::{NodeId, NodeSet, Rule};
-use crate::sim::{Notice, Packet, Step};
-use crate::text::{Arg, Notation, say};
-pub(crate) use caption::{SENTENCES_MAX, caption};
+pub use caption::{SENTENCES_MAX, caption};
+use protocol::saturating_u32;
+use protocol::{NodeId, NodeSet, Rule};
+use sim::{Notice, Packet, Step};
+use text::{Arg, Notation, say};
 use weight::{Weight, is_surplus_reply, milestone_waves, weighed_steps};
 
 /// The number of waves that are described in full. Of a longer group, only the start, the milestones and the

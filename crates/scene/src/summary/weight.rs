@@ -1,10 +1,10 @@
 //! Decides which steps of a group matter most to a reader. It compares states, so it needs no list of a protocol's rules.
 
-use crate::protocol::{MessageKind, Phase, Sequence};
-use crate::scene::StepGroup;
-use crate::scene::stage::refusals::{Severity, refusal};
-use crate::sim::{ClockEvent, Step, World};
-use crate::text::Notation;
+use crate::StepGroup;
+use crate::stage::refusals::{Severity, refusal};
+use protocol::{MessageKind, Phase, Sequence};
+use sim::{ClockEvent, Step, World};
+use text::Notation;
 
 /// How much a sentence adds to the picture, from least to most.
 #[derive(Clone, Copy, PartialEq, Eq, PartialOrd, Ord)]

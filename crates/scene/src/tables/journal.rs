@@ -1,9 +1,9 @@
 //! The journal: a description of each step.
 
-use crate::scene::Stretch;
-use crate::scene::{Marks, Target, View, description};
-use crate::sim::{History, Mark, MomentId};
-use crate::text::Terms;
+use crate::Stretch;
+use crate::{Marks, Target, View, description};
+use sim::{History, Mark, MomentId};
+use text::Terms;
 
 /// A description of one step.
 #[derive(Clone, Debug, PartialEq, Eq)]

@@ -4,4 +4,4 @@ pub(crate) mod grid;
 pub(crate) mod journal;
 pub(crate) mod runs;
 pub(crate) mod stage;
-pub(crate) mod step_names;
+pub mod step_names;

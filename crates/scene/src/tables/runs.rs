@@ -1,11 +1,11 @@
 //! The tree of runs: every branch as a row, and two runs side by side.
 
-use crate::check::{judge, properties};
-use crate::protocol::saturating_u32;
-use crate::scene::{event_words, value_slot};
-use crate::sim::compare;
-use crate::sim::{Branch, History, MomentId};
-use crate::text::{Arg, Terms, say};
+use crate::{event_words, value_slot};
+use check::{judge, properties};
+use protocol::saturating_u32;
+use sim::compare;
+use sim::{Branch, History, MomentId};
+use text::{Arg, Terms, say};
 
 /// The tree of runs.
 #[derive(Clone, Debug, PartialEq, Eq)]

@@ -1,13 +1,13 @@
 //! An accessible table view of the stage, with the same nodes, messages and actions as the picture.
 
-use crate::protocol::{MessageKind, NodeId, Role};
-use crate::scene::narration::describe_message;
-use crate::scene::node_view::hearsay;
-use crate::scene::offers::{Offer, Target, offers};
-use crate::scene::panels::node_panel;
-use crate::scene::{FieldRow, View};
-use crate::sim::MsgId;
-use crate::text::say;
+use crate::narration::describe_message;
+use crate::node_view::hearsay;
+use crate::offers::{Offer, Target, offers};
+use crate::panels::node_panel;
+use crate::{FieldRow, View};
+use protocol::{MessageKind, NodeId, Role};
+use sim::MsgId;
+use text::say;
 
 /// The stage as a table.
 #[derive(Clone, Debug, PartialEq)]
@@ -97,7 +97,7 @@ pub fn table(view: &View<'_>) -> Table {
         if let Some(group) = groups.iter_mut().find(|group| group.role == role && group.fields == fields) {
             group.nodes.push(line);
         } else {
-            let title = crate::text::plural_role(role);
+            let title = text::plural_role(role);
             groups.push(NodeGroup { role, title, fields, nodes: vec![line] });
         }
     }
@@ -112,7 +112,7 @@ fn named(field: FieldRow) -> (String, (String, bool)) {
     (field.label, (field.value, field.is_changed))
 }
 
-fn line(view: &View<'_>, packet: &crate::sim::Packet) -> MessageLine {
+fn line(view: &View<'_>, packet: &sim::Packet) -> MessageLine {
     let notation = view.notation();
     MessageLine {
         id: packet.id,

@@ -1,8 +1,8 @@
 //! Names the steps of a run by what happens in them, for lists from which the user picks one.
 
-use crate::scene::{View, event_words};
-use crate::sim::History;
-use crate::text::{Terms, say};
+use crate::{View, event_words};
+use sim::History;
+use text::{Terms, Vocabulary, say};
 
 /// Returns `None` for the start.
 pub(crate) fn step_name(run: &History, terms: Terms, position: usize) -> Option<String> {
@@ -17,7 +17,7 @@ pub(crate) fn step_name(run: &History, terms: Terms, position: usize) -> Option<
 }
 
 /// Names the start and every step of the current branch.
-pub(crate) fn step_names(run: &History, terms: Terms) -> Vec<String> {
+pub fn step_names(run: &History, terms: Terms) -> Vec<String> {
     let name = |position| match step_name(run, terms, position) {
         Some(name) if run.at(position).step.as_ref().is_some_and(|step| step.chosen > 0) => {
             format!("{name} · {}", run.world().setup().say("cell-chosen", &[]))

@@ -13,7 +13,7 @@ pub enum Weight {
 
 /// Our font in one size and weight. Widths have the unit of the size.
 #[derive(Clone, Copy, Debug, PartialEq)]
-pub(crate) struct Font {
+pub struct Font {
     pub size: f32,
     pub weight: Weight,
 }

@@ -4,11 +4,11 @@ mod font;
 mod placer;
 mod short_forms;
 
-pub(crate) use font::{Font, Weight};
+pub use font::{Font, Weight};
 pub(crate) use placer::Placer;
-pub(crate) use short_forms::{ShortForms, abbreviated, distinct_abbreviation, elided};
+pub use short_forms::{ShortForms, abbreviated, distinct_abbreviation, elided};
 
 /// Converts a small count to a factor for lengths.
-pub(crate) fn count(number: usize) -> f32 {
+pub fn count(number: usize) -> f32 {
     f32::from(u16::try_from(number).unwrap_or(u16::MAX))
 }

@@ -3,7 +3,7 @@
 //! Labels are placed in order of priority. Each offers its candidates from the fullest form in the best spot to the
 //! shortest form in the worst, and gets the first one that is free.
 
-use crate::scene::{Point, Rect, Size};
+use crate::{Point, Rect, Size};
 use std::ops::RangeInclusive;
 
 /// A smaller overlap is a rounding error, in square pixels.

@@ -1,13 +1,13 @@
 //! Short forms of names and values. Those that differ in full also differ when shortened.
 
-use crate::scene::View;
+use crate::View;
 use std::cmp::Reverse;
 
 /// The number of a run's latest values that are kept distinct. Older ones have left the stage.
 const RECENT_VALUES: usize = 24;
 
 /// The names and values that a picture must tell apart.
-pub(crate) struct ShortForms {
+pub struct ShortForms {
     names: Vec<String>,
     values: Vec<String>,
 }
@@ -81,7 +81,7 @@ fn longest_first(texts: impl Iterator<Item = String>) -> Vec<String> {
 
 /// Leaves out the end or the middle of a text that is longer than `length`. It keeps more if the rest would also match
 /// another text.
-pub(crate) fn elided(text: &str, others: &[String], length: usize) -> String {
+pub fn elided(text: &str, others: &[String], length: usize) -> String {
     let letters: Vec<char> = text.chars().collect();
     if letters.len() <= length {
         return text.to_owned();
@@ -100,13 +100,13 @@ pub(crate) fn elided(text: &str, others: &[String], length: usize) -> String {
     text.to_owned()
 }
 
-pub(crate) fn distinct_abbreviation(value: &str, others: &[String]) -> Option<String> {
+pub fn distinct_abbreviation(value: &str, others: &[String]) -> Option<String> {
     let short = abbreviated(value);
     others.iter().all(|other| other == value || abbreviated(other) != short).then_some(short)
 }
 
 /// Writes `Withdraw $20` as `W $20`, as the decks do. A longer phrase keeps its first words instead.
-pub(crate) fn abbreviated(value: &str) -> String {
+pub fn abbreviated(value: &str) -> String {
     const PHRASE_MAX: usize = 12;
     const WORD_MAX: usize = 7;
     match value.split_once(' ') {

@@ -4,16 +4,16 @@ use super::outcome::{Outcome, result_of};
 use super::question::Heading;
 use super::steps::{describe_both, describe_change, skipped_steps};
 use super::verdict::{Played, Verdict, compare};
-use crate::check::continuation::{Completed, Orders};
-use crate::check::{first_violation, judge, properties};
-use crate::protocol::{NodeId, NodeSet};
-use crate::scene::panels::departures::is_within_model;
-use crate::scene::stage::card::card;
-use crate::scene::tables::grid::plain_grid;
-use crate::scene::{Grid, GridKind, GridWindow, View, clock_assumption, safety, slots_used, violation_cause};
-use crate::sim::replay::{Changes, NewNodes, Replay};
-use crate::sim::{Event, History, World};
-use crate::text::{Terms, milliseconds, say};
+use crate::panels::departures::is_within_model;
+use crate::stage::card::card;
+use crate::tables::grid::plain_grid;
+use crate::{Grid, GridKind, GridWindow, View, clock_assumption, safety, slots_used, violation_cause};
+use check::continuation::{Completed, Orders};
+use check::{first_violation, judge, properties};
+use protocol::{NodeId, NodeSet};
+use sim::replay::{Changes, NewNodes, Replay};
+use sim::{Event, History, World};
+use text::{Terms, milliseconds, say};
 
 const BALLOTS_SHOWN: usize = 4;
 
@@ -53,7 +53,7 @@ pub struct Side {
 
 impl Side {
     /// Describes a run that ends with a violation.
-    pub(crate) fn of_breaking_run(run: &History, terms: Terms) -> Self {
+    pub fn of_breaking_run(run: &History, terms: Terms) -> Self {
         let side = Side::new(run, terms, String::new(), run.world());
         let headline = side.outcome.violation.clone().unwrap_or_else(|| side.headline.clone());
         Side { moment: say("what-if-at-violation", &[]), headline, ..side }

@@ -10,13 +10,13 @@ mod retries;
 mod steps;
 mod verdict;
 
-pub use crate::sim::replay::{Change, Changes};
 pub use answer::{Answer, Side};
 pub use options::{OptionRow, Topic};
 pub use outcome::Outcome;
 pub use past::Past;
-pub(crate) use past::not_applicable;
+pub use past::not_applicable;
 pub use picks::{Destination, Landing};
-pub(crate) use question::question;
-pub(crate) use steps::skipped_steps;
+pub use question::question;
+pub use sim::replay::{Change, Changes};
+pub use steps::skipped_steps;
 pub use verdict::Verdict;

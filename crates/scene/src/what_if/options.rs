@@ -1,14 +1,14 @@
 //! Lists the changes that a student may ask about.
 
-use crate::protocol::{NodeId, Setup};
-use crate::scene::controls::rounds::{messages_of_chip, round_name};
-use crate::scene::panels::caveats::NOT_RULES;
-use crate::scene::tables::step_names::step_name;
-use crate::scene::{View, rule_name};
-use crate::sim::replay::{Change, Changes, Retiming, SIZE};
-use crate::sim::{Event, History, Packet, RoundId};
-use crate::text::{Terms, has, milliseconds, plural_role, say};
+use crate::controls::rounds::{messages_of_chip, round_name};
+use crate::panels::caveats::NOT_RULES;
+use crate::tables::step_names::step_name;
+use crate::{View, rule_name};
+use protocol::{NodeId, Setup};
+use sim::replay::{Change, Changes, Retiming, SIZE};
+use sim::{Event, History, Packet, RoundId};
 use strum::VariantArray as _;
+use text::{Terms, has, milliseconds, plural_role, say};
 
 /// The number of recent steps that a fault can be placed in. For an earlier one, the user goes back first.
 const STEPS_MAX: usize = 300;
@@ -34,7 +34,7 @@ pub struct OptionRow {
 impl Topic {
     pub const ALL: &[Topic] = Topic::VARIANTS;
 
-    pub(crate) fn of(change: &Change) -> Topic {
+    pub fn of(change: &Change) -> Topic {
         match change {
             Change::Lose(_) | Change::Move(..) | Change::MoveRound(..) | Change::Duplicate(..) => Topic::Lose,
             Change::Crash(..) | Change::Isolate(..) | Change::Omit(_) => Topic::Crash,

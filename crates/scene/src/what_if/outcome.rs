@@ -1,11 +1,11 @@
 //! What a run has achieved, in terms that do not depend on the size of its cluster.
 
-use crate::check::continuation::{able_leaders, settled_commands};
-use crate::check::first_violation;
-use crate::protocol::{Map, NodeSet, Outcome as Decision, Set, Value};
-use crate::scene::{View, safety};
-use crate::sim::World;
-use crate::text::{Label as _, say};
+use crate::{View, safety};
+use check::continuation::{able_leaders, settled_commands};
+use check::first_violation;
+use protocol::{Map, NodeSet, Outcome as Decision, Set, Value};
+use sim::World;
+use text::{Label as _, Vocabulary, say};
 
 /// The number of a log's slots that are listed.
 const SLOTS_SHOWN: usize = 7;

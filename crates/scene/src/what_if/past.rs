@@ -3,16 +3,16 @@
 use super::answer::first_violating_position;
 use super::question::Heading;
 use super::{Answer, Change, Changes, Outcome};
-use crate::check::continuation::Completed;
-use crate::scene::View;
-use crate::scene::diagram::{Diagram, Ghost};
-use crate::scene::panels::departures::{departures, is_within_model};
-use crate::sim::replay::{Arrival, Replay};
-use crate::sim::{Event, History, MsgId, Notice, Step};
-use crate::text::quote::shortened;
-use crate::text::{Terms, say};
+use crate::View;
+use crate::diagram::{Diagram, Ghost};
+use crate::panels::departures::{departures, is_within_model};
+use check::continuation::Completed;
+use sim::replay::{Arrival, Replay};
+use sim::{Event, History, MsgId, Notice, Step};
 use std::cell::OnceCell;
 use std::rc::Rc;
+use text::quote::shortened;
+use text::{Terms, say};
 
 #[derive(Clone, Debug)]
 pub struct Past {
@@ -63,7 +63,7 @@ fn without_idle_retries(replay: &Replay, whole: &History) -> History {
 }
 
 /// Says that changes do not apply to a run. They may come from a link, and be of any length.
-pub(crate) fn not_applicable(changes: &str) -> String {
+pub fn not_applicable(changes: &str) -> String {
     say("what-if-not-applicable", &[("change", shortened(changes).into())])
 }
 
@@ -94,7 +94,7 @@ impl Past {
         Some([self.completed().whole(), self.changed.as_ref()?.whole.clone()])
     }
 
-    pub(crate) fn replay(&self) -> Option<&Replay> {
+    pub fn replay(&self) -> Option<&Replay> {
         self.changed.as_ref().map(|changed| &changed.completed.replay)
     }
 
@@ -123,14 +123,14 @@ impl Past {
     }
 
     /// Whether the replay leaves the protocol's rules or failure model in a way that the original does not.
-    pub(crate) fn has_new_departure(&self) -> bool {
+    pub fn has_new_departure(&self) -> bool {
         let Some(changed) = &self.changed else { return false };
         let old = departures(&self.completed().whole());
         departures(&changed.whole).iter().any(|new| !old.iter().any(|old| old.is_like(new)))
     }
 
     /// Whether the replay leaves the protocol's rules or failure model, and yet violates no safety property.
-    pub(crate) fn is_lucky(&self) -> bool {
+    pub fn is_lucky(&self) -> bool {
         let whole = self.changed.as_ref().map(|changed| &changed.whole);
         whole.is_some_and(|whole| !is_within_model(whole) && first_violating_position(whole).is_none())
     }

@@ -2,11 +2,11 @@
 //! to the original run.
 
 use super::{Change, Past};
-use crate::scene::diagram::{Diagram, Pick};
-use crate::scene::{Point, View};
-use crate::sim::replay::Fate;
-use crate::sim::{MsgId, Packet};
-use crate::text::say;
+use crate::diagram::{Diagram, Pick};
+use crate::{Point, View};
+use sim::replay::Fate;
+use sim::{MsgId, Packet};
+use text::say;
 
 /// What happens if a dragged arrival is let go.
 #[derive(Clone, Debug, PartialEq)]

@@ -1,16 +1,16 @@
 //! Words changes as a question. The words describe the replay, whose messages and steps may differ from the original's.
 
 use super::options::{option_name, setting_name};
-use crate::protocol::{NodeId, NodeSet, Setup};
-use crate::scene::controls::rounds::round_name;
-use crate::scene::{View, event_words, rule_name};
-use crate::sim::replay::{Arrival, Change, Changes, Obstacle, Order, Replay, SIZE};
-use crate::sim::{History, MsgId, Packet};
-use crate::text::{Arg, Label as _, Terms, milliseconds, plural_role, say};
+use crate::controls::rounds::round_name;
+use crate::{View, event_words, rule_name};
+use protocol::{NodeId, NodeSet, Setup};
+use sim::replay::{Arrival, Change, Changes, Obstacle, Order, Replay, SIZE};
+use sim::{History, MsgId, Packet};
 use std::mem::discriminant;
 use std::rc::Rc;
+use text::{Arg, Label as _, Terms, milliseconds, plural_role, say};
 
-pub(crate) fn question(clauses: &[String]) -> String {
+pub fn question(clauses: &[String]) -> String {
     format!("{} {}?", say("what-if-question", &[]), clauses.join(&conjunction()))
 }
 

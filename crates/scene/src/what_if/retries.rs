@@ -2,10 +2,10 @@
 
 use super::outcome::result_of;
 use super::verdict::{Played, listed};
-use crate::protocol::{Act, MessageKind, NodeId, NodeSet, Observation, Role, Timer, saturating_u32};
-use crate::scene::protocols::{Achievement, achievements};
-use crate::sim::{Event, Step, World, awaits_answer};
-use crate::text::say;
+use crate::protocols::{Achievement, achievements};
+use protocol::{Act, MessageKind, NodeId, NodeSet, Observation, Role, Timer, saturating_u32};
+use sim::{Event, Step, World, awaits_answer};
+use text::{Vocabulary, say};
 
 /// A way in which a node tries again.
 #[derive(Clone, Copy, PartialEq)]

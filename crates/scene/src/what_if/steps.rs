@@ -1,11 +1,11 @@
 //! Describes the steps that a replay changes or skips.
 
 use super::options::numbered;
-use crate::protocol::{NodeId, Rule};
-use crate::scene::{StepGroup, View, caption, event_words};
-use crate::sim::replay::{Change, Changes, Fate, Replay, ReplayedStep};
-use crate::sim::{Event, History, MsgId, NotEnabled};
-use crate::text::{Label as _, Terms, milliseconds, say};
+use crate::{StepGroup, View, caption, event_words};
+use protocol::{NodeId, Rule};
+use sim::replay::{Change, Changes, Fate, Replay, ReplayedStep};
+use sim::{Event, History, MsgId, NotEnabled};
+use text::{Label as _, Terms, milliseconds, say};
 
 /// The length of two lines in half of a slide.
 const STEP_CHARS_MAX: usize = 105;
@@ -53,7 +53,7 @@ pub(super) fn describe_both(run: &History, replay: &Replay, step: ReplayedStep, 
 }
 
 /// Describes the first steps that a replay skipped.
-pub(crate) fn skipped_steps(run: &History, replay: &Replay, terms: Terms) -> Vec<String> {
+pub fn skipped_steps(run: &History, replay: &Replay, terms: Terms) -> Vec<String> {
     let describe = |&step: &ReplayedStep| {
         let event = &run.at(step.original).step.as_ref()?.event;
         let event = event_words(&run.at(step.original - 1).world, terms, event);
@@ -83,7 +83,7 @@ fn describe(history: &History, position: usize, rule: Option<usize>, terms: Term
     }
     let mut history = history.clone();
     history.seek(position);
-    caption(&View::of(&history, terms), &StepGroup::last(&history), crate::scene::SENTENCES_MAX, &|text| {
+    caption(&View::of(&history, terms), &StepGroup::last(&history), crate::SENTENCES_MAX, &|text| {
         text.chars().count() <= STEP_CHARS_MAX
     })
 }

@@ -1,11 +1,11 @@
 //! Says in a sentence or two what a change does to the outcome.
 
 use super::outcome::{Outcome, result_of};
-use crate::check::continuation::{Ending, Horizon, Remedy, able_leaders, waiting_nodes};
-use crate::protocol::{NodeId, NodeSet, Observation, Set, Setup};
-use crate::scene::View;
-use crate::sim::{Cutoff, History, Report, Time, World};
-use crate::text::{Terms, grouped, milliseconds, say};
+use crate::View;
+use check::continuation::{Ending, Horizon, Remedy, able_leaders, waiting_nodes};
+use protocol::{NodeId, NodeSet, Observation, Set, Setup};
+use sim::{Cutoff, History, Report, Time, World};
+use text::{Terms, grouped, milliseconds, say};
 
 /// The number of values that a sentence lists.
 const VALUES_SHOWN: usize = 6;

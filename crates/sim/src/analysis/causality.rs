@@ -4,8 +4,8 @@
 //! A node's causal past holds its own events and the causal past of each message it received. A crash is an ordinary
 //! event: it erases volatile state but does not shrink the causal past.
 
-use crate::protocol::{Map, NodeId, Setup};
-use crate::sim::{History, MsgId, Step};
+use crate::{History, MsgId, Step};
+use protocol::{Map, NodeId, Setup};
 use std::rc::Rc;
 
 /// A vector clock: for each node, the number of its events in an event's causal past, including that event.

@@ -1,6 +1,6 @@
 //! Compares two runs: their common prefix, where they diverge, and whether they converge again.
 
-use crate::sim::{Event, History, MomentId, Packet, World};
+use crate::{Event, History, MomentId, Packet, World};
 
 /// Two paths through a history, from their last common moment.
 #[derive(Clone, Debug, PartialEq, Eq)]

@@ -1,7 +1,7 @@
 //! Counts the costs of a run, such as messages between servers and round trips started by a leader.
 
-use crate::protocol::saturating_u32;
-use crate::protocol::{Chunks, Effects, Message, MessageKind, Node, NodeId, Role, Sequence, Setup};
+use protocol::saturating_u32;
+use protocol::{Chunks, Effects, Message, MessageKind, Node, NodeId, Role, Sequence, Setup};
 
 /// The costs of a run so far.
 #[derive(Clone, Copy, Debug, Default, PartialEq, Eq)]
@@ -19,7 +19,7 @@ pub struct Costs {
 
 /// A run's costs, divided so that those of unfinished requests can be left out.
 #[derive(Clone, Debug, Default, PartialEq, Eq)]
-pub(in crate::sim) struct CostBook {
+pub(crate) struct CostBook {
     pub total: Costs,
     by_slot: Chunks<Costs, 16>,
     /// The costs that belong to no slot, such as those of phase 1.

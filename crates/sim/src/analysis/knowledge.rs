@@ -1,7 +1,7 @@
 //! What a node knows to be chosen. It uses only that node's state and the messages that it has received.
 
-use crate::protocol::{FieldKey, FieldValue, Map, NodeId, NodeSet, Phase, Proposal, Value};
-use crate::sim::{Event, History, Step, World};
+use crate::{Event, History, Step, World};
+use protocol::{FieldKey, FieldValue, Map, NodeId, NodeSet, Phase, Proposal, Value};
 
 /// The number of steps that are searched for reported votes.
 const STEPS_MAX: usize = 500;
@@ -49,7 +49,7 @@ impl History {
     }
 
     /// The votes that a node has held since its last crash. A later vote does not undo an earlier one.
-    pub(crate) fn remembered_votes(&self, node: NodeId, slot: Option<u32>) -> impl Iterator<Item = Proposal> {
+    pub fn remembered_votes(&self, node: NodeId, slot: Option<u32>) -> impl Iterator<Item = Proposal> {
         let earlier = self.remembered_steps(node).map(|(position, _)| &self.at(position).world);
         [self.world()].into_iter().chain(earlier).filter_map(move |world| world.known_vote(node, slot))
     }

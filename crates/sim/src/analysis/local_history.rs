@@ -1,8 +1,8 @@
 //! A run as one node has experienced it. Two runs with the same local history are indistinguishable to that node
 //! (Halpern and Moses, *Knowledge and Common Knowledge in a Distributed Environment*, 1990).
 
-use crate::protocol::{Message, NodeId, Setup};
-use crate::sim::{Event, History, Packet, Step, World};
+use crate::{Event, History, Packet, Step, World};
+use protocol::{Message, NodeId, Setup};
 use std::rc::Rc;
 
 /// A message without its identity in a run. Its receiver cannot tell it from a copy.
@@ -44,7 +44,7 @@ impl NodeEvent {
         }
     }
 
-    pub(crate) fn envelope(&self) -> Option<&Rc<Envelope>> {
+    pub fn envelope(&self) -> Option<&Rc<Envelope>> {
         if let NodeEvent::Receive(envelope) = self { Some(envelope) } else { None }
     }
 
@@ -92,7 +92,7 @@ impl LocalHistory {
     }
 
     /// Like [`Self::view`], but continues the view of an earlier history if it can.
-    pub(crate) fn view_after(&self, earlier: &LocalHistory, view: &History) -> History {
+    pub fn view_after(&self, earlier: &LocalHistory, view: &History) -> History {
         let is_same_node = (&self.setup, self.node) == (&earlier.setup, earlier.node);
         match self.events.strip_prefix(&earlier.events[..]) {
             Some(news) if is_same_node && !news.iter().any(NodeEvent::erases_memory) => {

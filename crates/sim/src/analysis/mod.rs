@@ -3,10 +3,10 @@
 pub(super) mod causality;
 pub(super) mod compare;
 pub(super) mod costs;
-pub(crate) mod replay;
+pub mod replay;
 pub(super) mod rounds;
 pub(super) mod shared_ballots;
-pub(crate) mod side_by_side;
+pub mod side_by_side;
 pub(super) mod transpose;
 pub(super) mod knowledge;
 pub(super) mod local_history;

@@ -1,12 +1,12 @@
 //! Groups messages into rounds: a broadcast, or all replies to one. Rounds are derived from the history and never
 //! stored.
 
-use crate::protocol::{Act, MessageKind, NodeId};
-use crate::sim::{Event, History, Packet};
+use crate::{Event, History, Packet};
+use protocol::{Act, MessageKind, NodeId};
 
 /// Identifies a round on a history's current line.
 #[derive(Clone, Copy, Debug, PartialEq, Eq, PartialOrd, Ord)]
-pub(crate) struct RoundId {
+pub struct RoundId {
     sent_at: u32,
     sender: NodeId,
     kind: MessageKind,
@@ -26,13 +26,14 @@ impl RoundId {
     }
 
     /// The round of the replies to this broadcast.
+    #[must_use]
     pub fn replies(self) -> RoundId {
         RoundId { is_reply: true, ..self }
     }
 }
 
 impl History {
-    pub(crate) fn round_of(&self, packet: &Packet) -> RoundId {
+    pub fn round_of(&self, packet: &Packet) -> RoundId {
         let step = self.line().get(packet.sent_at as usize).and_then(|&id| self.moment(id).step.as_ref());
         let request =
             step.and_then(|step| step.consumed.as_deref()).filter(|_| packet.message.kind().is_answer());
@@ -48,7 +49,7 @@ impl History {
 
     /// Whether an event belongs to the same round as the last step. Consecutive execute or reply steps also form a
     /// round.
-    pub(crate) fn continues_round(&self, next: &Event) -> bool {
+    pub fn continues_round(&self, next: &Event) -> bool {
         let Some(last) = &self.current().step else { return false };
         match (&last.event, next.bare()) {
             (_, Event::Deliver(id) | Event::Drop(id)) => last

@@ -1,12 +1,12 @@
 //! Finds plain ballots that two proposers share by accident. Proposers with the same first ballot share them on purpose.
 
-use crate::protocol::synod::Config;
-use crate::protocol::{Ballot, Map, MessageKind, NodeId, Numbering, Setup};
-use crate::sim::{Step, World};
+use crate::{Step, World};
+use protocol::synod::Config;
+use protocol::{Ballot, Map, MessageKind, NodeId, Numbering, Setup};
 
 /// A ballot of one proposer that another has used or may still use.
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
-pub(crate) struct SharedBallot {
+pub struct SharedBallot {
     pub round: u32,
     pub proposer: NodeId,
     /// The other proposer.
@@ -21,7 +21,7 @@ fn competitors(config: &Config, me: NodeId) -> impl Iterator<Item = NodeId> {
 
 /// The proposer that first prepared each ballot of a run.
 #[derive(Default)]
-pub(crate) struct BallotLog(Map<u32, NodeId>);
+pub struct BallotLog(Map<u32, NodeId>);
 
 impl BallotLog {
     /// Records a step, and returns the ballot that it prepared if that is shared. `world` is the state after the step.

@@ -3,17 +3,17 @@
 //! After each move, every message is delivered in order and every routine step is taken. No timer fires unless a move
 //! says so, so a follower may lag until the next request or heartbeat.
 
-use crate::protocol::store::command_name;
-use crate::protocol::{Link, NodeId, NodeSet, Setup, Timer, Value};
-use crate::sim::{Event, History, World, routine_steps};
+use crate::{Event, History, World, routine_steps};
+use protocol::store::command_name;
+use protocol::{Link, NodeId, NodeSet, Setup, Timer, Value};
 use std::fmt;
 use std::rc::Rc;
 
-pub(crate) const SERVERS: u8 = 5;
+pub const SERVERS: u8 = 5;
 
 /// One step of a script. A move that does not apply to a run, such as a request to a follower, changes nothing there.
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
-pub(crate) enum Move {
+pub enum Move {
     /// The server times out until its term or ballot is above that of every server that it reaches.
     Lead(NodeId),
     /// A new command arrives.
@@ -84,13 +84,13 @@ impl fmt::Display for Move {
 }
 
 /// Returns the command of the request that follows these moves.
-pub(crate) fn next_command(moves: &[Move]) -> Value {
+pub fn next_command(moves: &[Move]) -> Value {
     let requests = moves.iter().map(|action| u32::from(matches!(action, Move::Request(_)))).sum();
     Value::new(&command_name(requests).as_str().to_lowercase())
 }
 
 /// One protocol's run of a script.
-pub(crate) struct Side {
+pub struct Side {
     pub history: History,
     /// The position in the run before each move.
     starts: Vec<usize>,
@@ -123,7 +123,7 @@ impl Side {
     }
 
     /// The steps of the last move.
-    pub fn last_steps(&self) -> impl Iterator<Item = &crate::sim::Step> {
+    pub fn last_steps(&self) -> impl Iterator<Item = &crate::Step> {
         let moments = self.history.line().iter().skip(self.starts.last().map_or(0, |start| start + 1));
         moments.filter_map(|&id| self.history.moment(id).step.as_deref())
     }

@@ -3,8 +3,8 @@
 //! Nodes are matched by name, messages by sender, receiver, kind and request, and local steps by their request. Events
 //! that cannot happen on the other cluster are skipped and reported.
 
-use crate::protocol::{Act, Link, Map, NodeId, NodeSet, Setup, Value};
-use crate::sim::{Event, History, MsgId, Packet, Step, World};
+use crate::{Event, History, MsgId, Packet, Step, World};
+use protocol::{Act, Link, Map, NodeId, NodeSet, Setup, Value};
 use std::rc::Rc;
 
 /// The result of replaying a schedule on another cluster.
@@ -74,7 +74,7 @@ impl MessageMap<'_> {
 }
 
 /// Returns the corresponding event in the target cluster. `message` maps source message ids to target ids.
-pub(crate) fn translate_event(
+pub fn translate_event(
     event: &Event,
     source: &World,
     target: &World,
@@ -104,7 +104,7 @@ pub(crate) fn translate_event(
         Event::Crash(id) => Event::Crash(node(*id)?),
         Event::Restart(id) => Event::Restart(node(*id)?),
         Event::Wipe(id) => Event::Wipe(node(*id)?),
-        Event::Clock(crate::sim::ClockEvent::Set(timing)) => Event::Clock(crate::sim::ClockEvent::Set(
+        Event::Clock(crate::ClockEvent::Set(timing)) => Event::Clock(crate::ClockEvent::Set(
             timing.renamed(node).adapted(source.setup(), target.setup()).into(),
         )),
         Event::Clock(_) => event.clone(),

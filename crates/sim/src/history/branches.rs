@@ -47,7 +47,7 @@ impl History {
     }
 
     /// Names a moment while loading a run, without adding an undo entry.
-    pub(crate) fn load_name(&mut self, id: MomentId, name: &str) {
+    pub fn load_name(&mut self, id: MomentId, name: &str) {
         self.apply(&Change::Name(id, Some(Rc::from(name))));
     }
 
@@ -114,7 +114,7 @@ impl History {
     }
 
     /// Applies a change to the tree and returns its inverse.
-    pub(in crate::sim) fn apply(&mut self, change: &Change) -> Change {
+    pub(crate) fn apply(&mut self, change: &Change) -> Change {
         match change {
             Change::Hide(head) => {
                 let index = self.moments.hide(*head);

@@ -8,8 +8,8 @@ pub(super) mod moments;
 pub(super) mod undo;
 
 use super::{Event, NotEnabled, Report, Step, World};
-use crate::protocol::{NodeSet, Setup};
 use moments::{Glance, Moments};
+use protocol::{NodeSet, Setup};
 use std::rc::Rc;
 use undo::{Actions, Entry};
 
@@ -41,7 +41,7 @@ pub struct Moment {
 
 impl Moment {
     /// The event that leads here from the parent. Unlike the step's, it includes any timestamp.
-    pub(crate) fn event(&self) -> Option<&Event> {
+    pub fn event(&self) -> Option<&Event> {
         Some(self.world.event_of(self.step.as_ref()?))
     }
 }
@@ -155,7 +155,7 @@ impl History {
     }
 
     /// Adds a step that has been taken from the current state, and moves the cursor to its result.
-    pub(in crate::sim) fn push(&mut self, world: World, step: Step, report: Report) -> MomentId {
+    pub(crate) fn push(&mut self, world: World, step: Step, report: Report) -> MomentId {
         let id = self.add_child(self.cursor(), world, step, report);
         self.line.truncate(self.position + 1);
         self.line.push(id);
@@ -331,7 +331,7 @@ impl History {
     }
 
     /// Returns the moment at a position on the line.
-    pub(crate) fn at(&self, position: usize) -> &Moment {
+    pub fn at(&self, position: usize) -> &Moment {
         self.moment(self.line[position])
     }
 
@@ -341,18 +341,18 @@ impl History {
     }
 
     /// Returns the reports from the root to the cursor, each with the position that its step leads to.
-    pub(crate) fn reports(&self) -> impl DoubleEndedIterator<Item = (usize, &Report)> {
+    pub fn reports(&self) -> impl DoubleEndedIterator<Item = (usize, &Report)> {
         (1..=self.position).map(|position| (position, self.report_at(position)))
     }
 
     /// Returns the nodes that rely on stable storage and have lost it, up to the cursor.
-    pub(crate) fn lost_disks(&self) -> NodeSet {
+    pub fn lost_disks(&self) -> NodeSet {
         let wiped = self.events().filter_map(Event::wiped_node);
         wiped.filter(|&node| self.world().has_stable_storage(node)).collect()
     }
 
     /// Returns the steps from the root to the cursor, each with the position that it leads to.
-    pub(crate) fn steps(&self) -> impl DoubleEndedIterator<Item = (usize, &Step)> {
+    pub fn steps(&self) -> impl DoubleEndedIterator<Item = (usize, &Step)> {
         (1..=self.position).filter_map(|position| Some((position, self.at(position).step.as_deref()?)))
     }
 
@@ -362,7 +362,7 @@ impl History {
     }
 
     /// Returns the positions of those drops, up to the cursor.
-    pub(crate) fn unsent(&self) -> impl Iterator<Item = usize> {
+    pub fn unsent(&self) -> impl Iterator<Item = usize> {
         self.steps().filter(|(_, step)| step.is_unsent()).map(|(position, _)| position)
     }
 

@@ -2,8 +2,8 @@
 //! must be cheap to clone. The summaries that the scrubber scans (`Glance`) are stored contiguously.
 
 use super::{Moment, MomentId};
-use crate::protocol::{Chunks, MessageKind};
-use crate::sim::{Event, Notice, Step};
+use crate::{Event, Notice, Step};
+use protocol::{Chunks, MessageKind};
 use std::rc::Rc;
 
 /// The number of moments per chunk. Larger chunks make a step copy more, and make cloning the history cheaper.
@@ -11,7 +11,7 @@ const CHUNK: usize = 64;
 
 /// The moments of a history.
 #[derive(Clone, Debug)]
-pub(in crate::sim) struct Moments {
+pub(crate) struct Moments {
     list: Chunks<Moment, CHUNK>,
     glances: Vec<Glance>,
     /// The parent of each moment. The root is its own parent.
@@ -72,39 +72,39 @@ impl Mark {
 
 impl Moments {
     /// Creates a store that contains only the root.
-    pub(in crate::sim) fn new(start: Moment) -> Self {
+    pub(crate) fn new(start: Moment) -> Self {
         let mut list = Chunks::default();
         list.push(start);
         Moments { list, glances: vec![Glance::default()], parents: vec![MomentId(0)] }
     }
 
-    pub(in crate::sim) fn len(&self) -> usize {
+    pub(crate) fn len(&self) -> usize {
         self.glances.len()
     }
 
-    pub(in crate::sim) fn get(&self, id: MomentId) -> &Moment {
+    pub(crate) fn get(&self, id: MomentId) -> &Moment {
         self.list.get(id.index()).expect("the id belongs to this history")
     }
 
     /// Returns a moment's summary. An unknown id, such as one from another run, is treated as deleted.
-    pub(in crate::sim) fn glance(&self, id: MomentId) -> Glance {
+    pub(crate) fn glance(&self, id: MomentId) -> Glance {
         let unknown = Glance { is_hidden: true, ..Glance::default() };
         self.glances.get(id.index()).copied().unwrap_or(unknown)
     }
 
     /// Returns a moment's parent, or `None` for the root.
-    pub(in crate::sim) fn parent(&self, id: MomentId) -> Option<MomentId> {
+    pub(crate) fn parent(&self, id: MomentId) -> Option<MomentId> {
         (id != MomentId(0)).then(|| self.parents[id.index()])
     }
 
     /// Returns the moments that have no children and are not deleted, in order.
-    pub(in crate::sim) fn leaves(&self) -> impl Iterator<Item = MomentId> {
+    pub(crate) fn leaves(&self) -> impl Iterator<Item = MomentId> {
         let ids = (0..).map(MomentId).zip(&self.glances);
         ids.filter(|(_, glance)| !glance.goes_on && !glance.is_hidden).map(|(id, _)| id)
     }
 
     /// Adds a moment, which becomes the last child of its parent.
-    pub(in crate::sim) fn push(&mut self, moment: Moment) {
+    pub(crate) fn push(&mut self, moment: Moment) {
         let id = MomentId(u32::try_from(self.len()).expect("fewer than four billion moments"));
         let mark = moment.step.as_deref().map_or(Mark::Act, Mark::of);
         if let Some(parent) = moment.parent {
@@ -116,7 +116,7 @@ impl Moments {
     }
 
     /// Marks the drop that leads to a moment as a copy that was never sent. Does nothing for any other step.
-    pub(in crate::sim) fn mark_unsent(&mut self, id: MomentId) {
+    pub(crate) fn mark_unsent(&mut self, id: MomentId) {
         let step = self.list.get_mut(id.index()).and_then(|moment| moment.step.as_mut());
         if let Some(step) = step.filter(|step| step.notice == Some(Notice::Dropped)) {
             Rc::make_mut(step).notice = Some(Notice::Unsent);
@@ -126,7 +126,7 @@ impl Moments {
 
     /// Detaches a moment from its parent and returns its index among the children. The moment must not already be
     /// hidden.
-    pub(in crate::sim) fn hide(&mut self, id: MomentId) -> usize {
+    pub(crate) fn hide(&mut self, id: MomentId) -> usize {
         let parent = self.parents[id.index()];
         let index = self.get(parent).children.iter().position(|&child| child == id);
         let index = index.expect("a visible moment is a child of its parent");
@@ -138,7 +138,7 @@ impl Moments {
     }
 
     /// Reattaches a hidden moment to its parent at the given index.
-    pub(in crate::sim) fn show(&mut self, id: MomentId, index: usize) {
+    pub(crate) fn show(&mut self, id: MomentId, index: usize) {
         let parent = self.parents[id.index()];
         self.change_children(parent, |children| children.insert(index.min(children.len()), id));
         self.mark_hidden(id, false);

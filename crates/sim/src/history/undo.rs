@@ -1,11 +1,11 @@
 //! The undo stack, which records cursor moves, branch deletions and changes of name.
 
-use crate::sim::MomentId;
+use crate::MomentId;
 use std::rc::Rc;
 
 /// An undoable action.
 #[derive(Clone, Debug)]
-pub(in crate::sim) struct Entry {
+pub(crate) struct Entry {
     /// The cursor before the action.
     pub cursor: MomentId,
     /// The change that reverts the action, or `None` if the action only moved the cursor.
@@ -14,7 +14,7 @@ pub(in crate::sim) struct Entry {
 
 /// A change to the tree. Applying a change returns its inverse.
 #[derive(Clone, Debug)]
-pub(in crate::sim) enum Change {
+pub(crate) enum Change {
     /// Deletes the branch that starts at this moment.
     Hide(MomentId),
     /// Restores a deleted branch at this index among its siblings.
@@ -26,7 +26,7 @@ pub(in crate::sim) enum Change {
 /// The undo and redo stacks. Clones share them, because each manual step adds an entry and each update of the page
 /// clones the history several times.
 #[derive(Clone, Debug, Default)]
-pub(in crate::sim) struct Actions {
+pub(crate) struct Actions {
     /// The undo stack, most recent last.
     pub undo: Rc<Vec<Entry>>,
     /// The redo stack, most recent last.

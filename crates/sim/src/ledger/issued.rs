@@ -1,7 +1,7 @@
 //! Checks each proposal when it is issued: a ballot must have only one value, and that value must satisfy P2c. Together
 //! these conditions imply agreement.
 
-use crate::protocol::{NodeId, NodeSet, Proposal, Role, Setup};
+use protocol::{NodeId, NodeSet, Proposal, Role, Setup};
 
 /// The issued single-decree proposals, and the first violation of each condition on proposals.
 #[derive(Clone, Debug, Default, PartialEq, Eq)]
@@ -26,15 +26,15 @@ pub struct NumberBreach {
 }
 
 /// The accepted proposals, each with the nodes that accepted it.
-pub(in crate::sim) type Votes<'a> = &'a mut dyn Iterator<Item = (&'a Proposal, NodeSet)>;
+pub(crate) type Votes<'a> = &'a mut dyn Iterator<Item = (&'a Proposal, NodeSet)>;
 
 /// Two possible violations: an earlier and a later proposal with the same ballot and different values, and an unsafe
 /// proposal with the lower accepted proposal that it conflicts with.
-pub(in crate::sim) type Breaches = [Option<(Proposal, Proposal)>; 2];
+pub(crate) type Breaches = [Option<(Proposal, Proposal)>; 2];
 
 impl Issued {
     /// Records the first violation of each kind.
-    pub(in crate::sim) fn record(&mut self, slot: Option<u32>, [twins, reckless]: Breaches) {
+    pub(crate) fn record(&mut self, slot: Option<u32>, [twins, reckless]: Breaches) {
         let breach = |(proposal, other): (Proposal, Proposal)| NumberBreach { slot, proposal, other };
         self.twins = self.twins.take().or(twins.map(breach));
         self.reckless = self.reckless.take().or(reckless.map(breach));
@@ -42,12 +42,7 @@ impl Issued {
 }
 
 /// Returns the violations caused by a newly issued or accepted proposal, which must already be in `issued` or `votes`.
-pub(in crate::sim) fn breaches(
-    setup: &Setup,
-    new: &Proposal,
-    issued: &[Proposal],
-    votes: Votes<'_>,
-) -> Breaches {
+pub(crate) fn breaches(setup: &Setup, new: &Proposal, issued: &[Proposal], votes: Votes<'_>) -> Breaches {
     let votes: Vec<(&Proposal, NodeSet)> = votes.collect();
     let order = |a: &Proposal, b: &Proposal| setup.numbering().compare(a.ballot, b.ballot);
     let mut all = issued.iter().chain(votes.iter().map(|(proposal, _)| *proposal));

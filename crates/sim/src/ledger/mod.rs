@@ -8,11 +8,11 @@ pub(super) mod issued;
 pub(super) mod slots;
 mod raft;
 
-use crate::protocol::{
+use issued::{Issued, breaches};
+use protocol::{
     Ballot, Chunks, Map, Node, NodeId, NodeSet, Observation, Outcome, Proposal, Role, Sequence, Set, Setup,
     Value,
 };
-use issued::{Issued, breaches};
 use raft::TermBook;
 use slots::SlotBook;
 
@@ -159,7 +159,7 @@ impl Ledger {
     }
 
     /// Returns every choice in order, including those for log slots that are not reported in `chosen`.
-    pub(crate) fn choices(&self) -> &Chunks<Choice, 16> {
+    pub fn choices(&self) -> &Chunks<Choice, 16> {
         if self.chosen.is_empty() { &self.slots.unlisted } else { &self.chosen }
     }
 

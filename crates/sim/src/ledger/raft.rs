@@ -4,15 +4,15 @@
 //! It also counts as committed once a server has applied it, which a correct server does only afterwards.
 
 use super::slots::SlotBook;
-use crate::protocol::raft::{Entry, Index, Log, Server, Term};
-use crate::protocol::{Fact, Map, Node, NodeId, Observation, Slots};
+use protocol::raft::{Entry, Index, Log, Server, Term};
+use protocol::{Fact, Map, Node, NodeId, Observation, Slots};
 use std::hash::{Hash, Hasher};
 
 /// The arguments for the description of a violation.
 type Witness = Vec<(&'static str, Fact)>;
 
 #[derive(Clone, Debug, Default, PartialEq, Eq)]
-pub(crate) struct TermBook {
+pub struct TermBook {
     /// Each leader's log at its election, followed by the entries that it has appended.
     leaders: Map<(Term, NodeId), Log>,
     /// The committed entries, each with the lowest term in which it was committed.

@@ -2,7 +2,7 @@
 //! majority protocols, whose sequence numbers are slots.
 
 use super::Choice;
-use crate::protocol::{Chunks, Map, NodeId, NodeSet, Proposal, Setup, Value};
+use protocol::{Chunks, Map, NodeId, NodeSet, Proposal, Setup, Value};
 
 /// The acceptances for all slots of a log.
 #[derive(Clone, Debug, Default, PartialEq, Eq)]
@@ -12,7 +12,7 @@ pub struct SlotBook {
     /// The first acceptance that conflicts with a value chosen in a lower ballot.
     pub breach: Option<SlotBreach>,
     /// The requested commands.
-    pub(crate) asked: Chunks<Value, 16>,
+    pub asked: Chunks<Value, 16>,
     /// The first command that was accepted without having been requested.
     pub stray: Option<Value>,
     /// The first node that learned an unchosen command, and that command.
@@ -21,7 +21,7 @@ pub struct SlotBook {
     pub latest: Map<NodeId, u32>,
     /// The choices that `Ledger::chosen` leaves out, in order.
     pub(super) unlisted: Chunks<Choice, 16>,
-    pub(crate) terms: super::TermBook,
+    pub terms: super::TermBook,
 }
 
 /// The proposals and acceptances for one slot.
@@ -60,7 +60,7 @@ impl SlotBook {
     }
 
     /// Returns the first slot for which two different values are chosen, with those values.
-    pub(crate) fn conflict(&self) -> Option<(u32, [&Value; 2])> {
+    pub fn conflict(&self) -> Option<(u32, [&Value; 2])> {
         // The second value's first vote was already a breach, and most runs have none.
         self.breach.as_ref()?;
         (0..).zip(self.pages()).find_map(|(slot, page)| {
@@ -71,17 +71,17 @@ impl SlotBook {
     }
 
     /// Returns the term and command that Raft has committed at an index. With a wrong commit rule, they need not be chosen.
-    pub(crate) fn committed(&self, index: u32) -> Option<(u32, &Value)> {
+    pub fn committed(&self, index: u32) -> Option<(u32, &Value)> {
         self.terms.committed(index).map(|entry| (entry.term, &entry.command))
     }
 
     /// Returns a mutable reference to the proposals issued for a slot.
-    pub(in crate::sim) fn issued_mut(&mut self, slot: u32) -> Option<&mut Vec<Proposal>> {
+    pub(crate) fn issued_mut(&mut self, slot: u32) -> Option<&mut Vec<Proposal>> {
         page_mut(&mut self.slots, slot).map(|page| &mut page.issued)
     }
 
     /// Records that a node has learned a value for a slot.
-    pub(in crate::sim) fn record_learning(&mut self, node: NodeId, slot: u32, value: Value) {
+    pub(crate) fn record_learning(&mut self, node: NodeId, slot: u32, value: Value) {
         let is_chosen = |page: &SlotPage| page.chosen.iter().any(|chosen| chosen.value == value);
         if self.premature.is_none() && !self.page(slot).is_some_and(is_chosen) {
             self.premature = Some((node, value));
@@ -89,7 +89,7 @@ impl SlotBook {
     }
 
     /// Records an acceptance. Returns the quorum if this makes the proposal chosen.
-    pub(in crate::sim) fn record(
+    pub(crate) fn record(
         &mut self,
         setup: &Setup,
         node: NodeId,

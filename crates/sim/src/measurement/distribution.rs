@@ -1,7 +1,7 @@
 //! The distribution of the times of many runs. It has an entry for each time, not for each run, so its size is bounded.
 
 use super::{Ending, Outcome};
-use crate::sim::{Cutoff, Time};
+use crate::{Cutoff, Time};
 use serde::{Deserialize, Serialize};
 use std::collections::BTreeMap;
 

@@ -1,8 +1,8 @@
 //! The measurements that lessons and lectures refer to by name.
 
 use super::Measurement;
-use crate::protocol::Setup;
-use crate::sim::{Time, Timing};
+use crate::{Time, Timing};
+use protocol::Setup;
 
 struct Example {
     name: &'static str,

@@ -6,7 +6,7 @@ mod examples;
 pub use distribution::{Distribution, Sample};
 
 use super::{ClockEvent, Cutoff, Event, History, Time, TimeRange, Timing, Victim, Waiting, World};
-use crate::protocol::{Act, NodeSet, Phase, Set, Setup, Value, saturating_u32};
+use protocol::{Act, NodeSet, Phase, Set, Setup, Value, saturating_u32};
 use std::rc::Rc;
 
 /// A starting state, and the timings to compare on it.
@@ -94,7 +94,7 @@ impl Measurement {
         Some((Measurement::new(Rc::clone(setup), opening, vec![timing], None)?, omitted))
     }
 
-    pub(crate) fn new(
+    pub fn new(
         setup: Rc<Setup>,
         opening: Vec<Event>,
         timings: Vec<Timing>,
@@ -109,7 +109,7 @@ impl Measurement {
     }
 
     /// Returns the run up to the state in which the clock starts.
-    pub(crate) fn opening(&self) -> History {
+    pub fn opening(&self) -> History {
         let mut history = History::new(Rc::clone(self.setup()));
         for event in &self.opening {
             history.act(event).expect("the opening fits the cluster");
@@ -117,7 +117,7 @@ impl Measurement {
         history
     }
 
-    pub(crate) fn opening_steps(&self) -> u32 {
+    pub fn opening_steps(&self) -> u32 {
         saturating_u32(self.opening.len())
     }
 
@@ -134,7 +134,7 @@ impl Measurement {
     }
 
     /// The event that ends the runs of every timing, if it is the same.
-    pub(crate) fn common_finish(&self) -> Option<Finish> {
+    pub fn common_finish(&self) -> Option<Finish> {
         let first = self.finish(&self.timings[0]);
         self.timings.iter().all(|timing| self.finish(timing) == first).then_some(first)
     }

@@ -1,12 +1,12 @@
 //! An adversarial scheduler that sustains a livelock. Each proposer collects its promises, but the other prepares a
 //! higher ballot before the accept requests arrive (Paxos Made Simple §2.4).
 
-use crate::protocol::{Act, Ballot, MessageKind, NodeId};
-use crate::sim::{Event, Packet, World};
+use crate::{Event, Packet, World};
+use protocol::{Act, Ballot, MessageKind, NodeId};
 use std::rc::Rc;
 
 /// Returns the duel's next event, or `None` if fewer than two live proposers can prepare.
-pub(in crate::sim) fn next(world: &World) -> Option<Event> {
+pub(crate) fn next(world: &World) -> Option<Event> {
     let duellists: Vec<NodeId> =
         world.setup().proposers().filter(|&node| prepare_of(world, node).is_some()).collect();
     if duellists.len() < 2 {

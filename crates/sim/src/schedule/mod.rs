@@ -11,7 +11,7 @@ pub(super) mod turn;
 pub(super) mod waiting;
 
 use super::{Event, RandomSchedule, World};
-use crate::protocol::{Link, NodeId, Timer};
+use protocol::{Link, NodeId, Timer};
 
 /// A strategy for choosing the next event.
 #[derive(Clone, Debug, PartialEq, Eq)]

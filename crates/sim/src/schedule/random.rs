@@ -3,15 +3,14 @@
 //! Each step has its own `ChaCha` stream, and so does each message's delay, so playback can resume at any moment.
 
 use super::spontaneous;
-use crate::protocol::{Link, NodeId};
-use crate::sim::{Event, MsgId, Packet, PendingTimer, World};
+use crate::{Event, MsgId, Packet, PendingTimer, World};
 use chacha20::ChaCha8Rng;
 use chacha20::rand_core::{Rng, SeedableRng};
+use protocol::{Link, NodeId};
 use std::rc::Rc;
 
 /// The distribution of message delays, between the minimum and maximum of a [`RandomSchedule`].
-#[derive(Clone, Copy, Debug, PartialEq, Eq, strum::IntoStaticStr)]
-#[cfg_attr(test, derive(strum::VariantNames))]
+#[derive(Clone, Copy, Debug, PartialEq, Eq, strum::IntoStaticStr, strum::VariantNames)]
 #[strum(serialize_all = "kebab-case")]
 pub enum Latency {
     /// Each step picks at random among the deliverable messages and the nodes' local steps.
@@ -232,16 +231,16 @@ impl<'a> Deliverable<'a> {
 }
 
 /// A seeded random source. Each step has its own stream, so the choice does not depend on how a state was reached.
-pub(crate) struct SeededRng(ChaCha8Rng);
+pub struct SeededRng(ChaCha8Rng);
 
 impl SeededRng {
     /// Returns the random source for a generated exercise.
-    pub(crate) fn for_exercise(seed: u32) -> Self {
+    pub fn for_exercise(seed: u32) -> Self {
         Self::stream(seed.into(), 2, 0)
     }
 
     /// Returns the random source for a random search.
-    pub(crate) fn for_search(seed: u64) -> Self {
+    pub fn for_search(seed: u64) -> Self {
         Self::stream(seed, 3, 0)
     }
 
@@ -270,7 +269,7 @@ impl SeededRng {
         Self::stream(seed, FIRST_PURPOSE + node.0, step)
     }
 
-    pub(crate) fn within(&mut self, range: std::ops::RangeInclusive<usize>) -> usize {
+    pub fn within(&mut self, range: std::ops::RangeInclusive<usize>) -> usize {
         range.start() + self.below(range.end() + 1 - range.start()).expect("the range is not empty")
     }
 
@@ -293,7 +292,7 @@ impl SeededRng {
     }
 
     /// Returns a number from 0 to `max`, inclusive.
-    pub(crate) fn up_to(&mut self, max: u32) -> u32 {
+    pub fn up_to(&mut self, max: u32) -> u32 {
         let scaled = (u64::from(self.0.next_u32()) * (u64::from(max) + 1)) >> 32;
         u32::try_from(scaled).expect("the result is at most `max`")
     }
@@ -307,18 +306,18 @@ impl SeededRng {
         Some(usize::try_from(scaled).expect("the result is below `bound`"))
     }
 
-    pub(crate) fn occurs(&mut self, per_thousand: u32) -> bool {
+    pub fn occurs(&mut self, per_thousand: u32) -> bool {
         per_thousand > 0 && self.below(1000).is_some_and(|roll| roll < per_thousand as usize)
     }
 
     /// Puts the items in a random order.
-    pub(crate) fn shuffle<T>(&mut self, items: &mut [T]) {
+    pub fn shuffle<T>(&mut self, items: &mut [T]) {
         for last in (1..items.len()).rev() {
             items.swap(last, self.within(0..=last));
         }
     }
 
-    pub(crate) fn pick<'a, T>(&mut self, choices: &'a [T]) -> Option<&'a T> {
+    pub fn pick<'a, T>(&mut self, choices: &'a [T]) -> Option<&'a T> {
         self.below(choices.len()).map(|index| &choices[index])
     }
 }
@@ -326,8 +325,8 @@ impl SeededRng {
 #[cfg(test)]
 mod tests {
     use super::*;
-    use crate::protocol::synod;
-    use crate::protocol::{Ballot, Message};
+    use protocol::synod;
+    use protocol::{Ballot, Message};
 
     /// Returns the delays of 20,000 messages, in ascending order.
     fn delays(latency: Latency, latency_min: u32, latency_max: u32) -> Vec<u32> {

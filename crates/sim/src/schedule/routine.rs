@@ -2,20 +2,20 @@
 //! them is stored and shared like any other.
 
 use super::{first_timer, has_news, spontaneous};
-use crate::protocol::{Act, NodeId, Role, Timer};
-use crate::sim::{Event, World};
+use crate::{Event, World};
+use protocol::{Act, NodeId, Role, Timer};
 
 /// The maximum number of events that one gesture applies.
 const EVENTS_MAX: usize = 400;
 
 /// Returns the routine local steps that are due: ordering, resending, executing and replying.
-pub(crate) fn routine_steps(world: &World) -> Vec<Event> {
+pub fn routine_steps(world: &World) -> Vec<Event> {
     play(world, next_routine).0
 }
 
 /// Returns the events that finish the work in progress without faults. Held messages stay, and no client sends a new
 /// request. While a client waits, leaders start phase 1 and timers fire, unless that does not get it an answer either.
-pub(crate) fn completion(world: &World) -> Vec<Event> {
+pub fn completion(world: &World) -> Vec<Event> {
     let persistent = |world: &World| {
         let is_request = |event: &Event| matches!(event, Event::Act(_, Act::Ask));
         let retry = || spontaneous(world).find(|event| !is_request(event)).or_else(|| first_timer(world));
@@ -66,11 +66,11 @@ fn first_act(world: &World, is_wanted: impl Fn(Act) -> bool) -> Option<Event> {
     nodes.find_map(|node| Some(Event::Act(node, world.acts(node).into_iter().find(|&act| is_wanted(act))?)))
 }
 
-pub(crate) fn is_client_waiting(world: &World) -> bool {
+pub fn is_client_waiting(world: &World) -> bool {
     world.setup().with_role(Role::Client).any(|client| awaits_answer(world, client))
 }
 
 /// Whether a node is a running client with an unanswered request.
-pub(crate) fn awaits_answer(world: &World, node: NodeId) -> bool {
+pub fn awaits_answer(world: &World, node: NodeId) -> bool {
     !world.is_down(node) && world.node(node).unanswered_request().is_some()
 }

@@ -3,13 +3,13 @@
 //! Events with the same time happen in this order: planned crashes, the nodes' own steps, deliveries in the order of
 //! sending, timeouts, and a new leader's first heartbeat. Within each kind, the node that is listed first goes first.
 
-use crate::protocol::{Act, NodeId, Timer};
-use crate::sim::world::timetable::Timetable;
-use crate::sim::{Event, Time, Victim, World};
+use crate::world::timetable::Timetable;
+use crate::{Event, Time, Victim, World};
+use protocol::{Act, NodeId, Timer};
 
 impl World {
     /// Returns the event that is due first, and its time. Returns `None` if time is off or nothing is due.
-    pub(crate) fn next_due(&self) -> Option<(Time, Event)> {
+    pub fn next_due(&self) -> Option<(Time, Event)> {
         let timetable = self.timetable()?;
         let crashes = timetable.planned_crashes.iter().filter_map(|&(victim, time)| {
             Some((time.max(timetable.now), Event::Crash(self.running_victim(victim)?)))
@@ -23,13 +23,13 @@ impl World {
     }
 
     /// Whether a planned crash is still to come.
-    pub(crate) fn awaits_crash(&self) -> bool {
+    pub fn awaits_crash(&self) -> bool {
         let mut planned = self.timetable().into_iter().flat_map(|timetable| &timetable.planned_crashes);
         planned.any(|&(victim, _)| victim == Victim::Leader || self.running_victim(victim).is_some())
     }
 
     /// Whether a proposer or client is going to begin by itself.
-    pub(crate) fn awaits_start(&self) -> bool {
+    pub fn awaits_start(&self) -> bool {
         let mut running = self.setup().nodes().filter(|&node| !self.is_down(node));
         self.timetable().is_some_and(|timetable| running.any(|node| self.own_step(timetable, node).is_some()))
     }
@@ -45,7 +45,7 @@ impl World {
     /// Returns the one event that moves the clock without a timestamp, and its time. It is almost always the one that is due.
     ///
     /// Stored runs get their times from this choice, so it must never change. New rules belong in [`World::next_due`].
-    pub(crate) fn implied_next(&self) -> Option<(Time, Event)> {
+    pub fn implied_next(&self) -> Option<(Time, Event)> {
         let timetable = self.timetable()?;
         let running = || self.setup().nodes().filter(|&node| !self.is_down(node));
         let crashes = running()

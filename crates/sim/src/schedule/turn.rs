@@ -1,12 +1,12 @@
 //! The current turn and round of turn-based schedulers. `World` stores them, so these schedulers remain pure functions
 //! of the state.
 
-use crate::protocol::NodeId;
-use crate::sim::{Event, MsgId};
+use crate::{Event, MsgId};
+use protocol::NodeId;
 
 /// The current turn and round. They depend only on the events, not on which scheduler chose them.
 #[derive(Clone, Copy, Debug, Default, PartialEq, Eq)]
-pub(in crate::sim) struct Turn {
+pub(crate) struct Turn {
     /// The node that last took a local step, timed out or received a message.
     pub last: Option<NodeId>,
     /// The number of rounds started.

@@ -1,12 +1,12 @@
 //! Lets time pass in a timed run, within limits.
 
-use crate::sim::{ClockEvent, Event, Step, Time, World};
+use crate::{ClockEvent, Event, Step, Time, World};
 use serde::{Deserialize, Serialize};
 
 /// The most steps that one wait, or one run of a measurement, may take.
 pub const TIMED_STEPS_MAX: u32 = 20_000;
 /// Messages pile up when delays are far above the timeouts, and each one slows down every step.
-pub(crate) const IN_FLIGHT_MAX: u32 = 1_000;
+pub const IN_FLIGHT_MAX: u32 = 1_000;
 
 /// The reason why a run was stopped short of its goal.
 #[derive(
@@ -26,7 +26,7 @@ pub enum Cutoff {
 
 /// A timed run that is being continued.
 #[derive(Clone)]
-pub(crate) struct Waiting {
+pub struct Waiting {
     pub world: World,
     pub events: Vec<Event>,
     pub scheduler: fn(&World) -> Option<(Time, Event)>,

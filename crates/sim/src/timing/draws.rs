@@ -3,14 +3,14 @@
 //! A message's delay follows from the seed and the message's id, and a timeout from the step that set it. A replay with a
 //! change has other ids and steps, so it borrows the draws of the original run.
 
-use crate::protocol::NodeId;
-use crate::sim::{MsgId, SeededRng};
+use crate::{MsgId, SeededRng};
+use protocol::NodeId;
 use std::collections::BTreeMap;
 use std::fmt;
 
 /// What a random number is drawn for.
 #[derive(Clone, Copy, Debug, PartialEq, Eq, PartialOrd, Ord, Hash)]
-pub(crate) enum Draw {
+pub enum Draw {
     /// A message's delay, and whether it is lost.
     Message(MsgId),
     /// The timeouts that a node sets at this step.
@@ -21,7 +21,7 @@ pub(crate) enum Draw {
 
 /// Draws that take the random numbers of other draws.
 #[derive(Clone, Debug, Default, PartialEq, Eq, PartialOrd, Ord, Hash)]
-pub(crate) struct BorrowedDraws(pub BTreeMap<Draw, Draw>);
+pub struct BorrowedDraws(pub BTreeMap<Draw, Draw>);
 
 impl Draw {
     pub fn rng(self, seed: u64) -> SeededRng {

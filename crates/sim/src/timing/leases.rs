@@ -1,7 +1,7 @@
 //! How long leases and grants last.
 
 use super::{Time, TimeRange, Timing};
-use crate::protocol::{NodeId, Role, Setup};
+use protocol::{NodeId, Role, Setup};
 
 /// It is below the usual timeouts, so a grant has ended by the time that its server suspects the leader.
 const SHORTEST_USUAL_LEASE: Time = Time::ms(100);
@@ -37,12 +37,12 @@ impl ShortLease {
 
 impl Timing {
     /// The duration of a grant unless the settings give one.
-    pub(crate) fn usual_lease(&self, setup: &Setup) -> TimeRange {
+    pub fn usual_lease(&self, setup: &Setup) -> TimeRange {
         let for_delays = self.delays.longest().times(DELAYS_PER_LEASE).clamp(SHORTEST_USUAL_LEASE, Time::MAX);
         TimeRange::exactly(if setup.has_lapsing_leases() { SHORTEST_USUAL_LEASE } else { for_delays })
     }
 
-    pub(crate) fn shortest_lease(&self, setup: &Setup) -> Time {
+    pub fn shortest_lease(&self, setup: &Setup) -> Time {
         let usual = self.leases.default.unwrap_or_else(|| self.usual_lease(setup));
         self.leases.ranges().map(|range| range.min).fold(usual.min, Time::min)
     }

@@ -9,17 +9,17 @@ mod presets;
 mod settings;
 mod time;
 
-pub(crate) use draws::{BorrowedDraws, Draw};
+pub use draws::{BorrowedDraws, Draw};
 pub use leases::ShortLease;
 pub(crate) use leases::renewal_after;
 pub use presets::NetworkPreset;
 pub use settings::TimingKey;
 pub use time::Time;
-pub(crate) use time::TimeRange;
+pub use time::TimeRange;
 
 use super::Event;
-use crate::protocol::Map;
-use crate::protocol::{Link, NodeId, Setup};
+use protocol::Map;
+use protocol::{Link, NodeId, Setup};
 use std::rc::Rc;
 
 const USUAL_DELAY: TimeRange = TimeRange::exactly(Time::ms(10));
@@ -43,34 +43,34 @@ pub enum ClockEvent {
 #[derive(Clone, Debug, PartialEq, Eq, PartialOrd, Ord, Hash)]
 pub struct Timing {
     /// The time that a message takes, one way.
-    pub(crate) delays: Table<Path>,
+    pub delays: Table<Path>,
     /// The duration of a node's election, retry and retransmission timers.
-    pub(crate) timeouts: Table<NodeId>,
-    pub(crate) heartbeat: Option<Time>,
+    pub timeouts: Table<NodeId>,
+    pub heartbeat: Option<Time>,
     /// The duration of a grant by a server's clock, so a slow clock makes it longer. By default it follows the delays.
-    pub(crate) leases: Table<NodeId>,
+    pub leases: Table<NodeId>,
     /// The share of messages that are lost, in thousandths.
-    pub(crate) loss: u32,
-    pub(crate) retry: RetryPolicy,
-    pub(crate) backoff: Option<Time>,
+    pub loss: u32,
+    pub retry: RetryPolicy,
+    pub backoff: Option<Time>,
     /// The time at which a proposer or client begins by itself. One without such a time waits to be told.
-    pub(crate) starts: Table<NodeId>,
-    pub(crate) crashes: Table<Victim>,
-    pub(crate) seed: u64,
+    pub starts: Table<NodeId>,
+    pub crashes: Table<Victim>,
+    pub seed: u64,
     /// Only a replay has any. They take effect when time is turned on, and are not among the clock's settings afterwards.
-    pub(crate) draws: BorrowedDraws,
+    pub draws: BorrowedDraws,
 }
 
 /// The messages that a delay applies to.
 #[derive(Clone, Copy, Debug, PartialEq, Eq, PartialOrd, Ord, Hash)]
-pub(crate) enum Path {
+pub enum Path {
     BothWays(Link),
     OneWay { from: NodeId, to: NodeId },
 }
 
 /// The node that a planned crash hits.
 #[derive(Clone, Copy, Debug, PartialEq, Eq, PartialOrd, Ord, Hash)]
-pub(crate) enum Victim {
+pub enum Victim {
     Node(NodeId),
     /// Whichever server leads at that time, or else the next one to lead.
     Leader,
@@ -87,7 +87,7 @@ impl Path {
 
 /// A default range of times, with exceptions for some links or nodes.
 #[derive(Clone, Debug, PartialEq, Eq, PartialOrd, Ord, Hash)]
-pub(crate) struct Table<K> {
+pub struct Table<K> {
     pub default: Option<TimeRange>,
     pub exceptions: Map<K, TimeRange>,
 }
@@ -107,7 +107,7 @@ pub(crate) struct Table<K> {
     strum::VariantArray,
 )]
 #[strum(serialize_all = "kebab-case", ascii_case_insensitive)]
-pub(crate) enum RetryPolicy {
+pub enum RetryPolicy {
     /// Nothing.
     Fixed,
     /// A random time up to the backoff.
@@ -163,7 +163,7 @@ impl Default for Timing {
 
 impl Timing {
     /// A node's message to itself takes no time.
-    pub(crate) fn delay(&self, from: NodeId, to: NodeId) -> TimeRange {
+    pub fn delay(&self, from: NodeId, to: NodeId) -> TimeRange {
         if from == to {
             return TimeRange::exactly(Time::ZERO);
         }
@@ -171,38 +171,38 @@ impl Timing {
         one_way.or(self.delays.get(Path::BothWays(Link::new(from, to)))).unwrap_or(USUAL_DELAY)
     }
 
-    pub(crate) fn timeout(&self, node: NodeId) -> TimeRange {
+    pub fn timeout(&self, node: NodeId) -> TimeRange {
         self.timeouts.get(node).unwrap_or(USUAL_TIMEOUT)
     }
 
-    pub(crate) fn default_delay(&self) -> TimeRange {
+    pub fn default_delay(&self) -> TimeRange {
         self.delays.default.unwrap_or(USUAL_DELAY)
     }
 
-    pub(crate) fn default_timeout(&self) -> TimeRange {
+    pub fn default_timeout(&self) -> TimeRange {
         self.timeouts.default.unwrap_or(USUAL_TIMEOUT)
     }
 
-    pub(crate) fn shortest_timeout(&self) -> Time {
+    pub fn shortest_timeout(&self) -> Time {
         self.timeouts.ranges().map(|range| range.min).min().unwrap_or(USUAL_TIMEOUT.min)
     }
 
-    pub(crate) fn longest_timeout(&self) -> Time {
+    pub fn longest_timeout(&self) -> Time {
         self.timeouts.ranges().map(|range| range.max).max().unwrap_or(USUAL_TIMEOUT.max)
     }
 
     /// By default, half the shortest timeout, as in the Raft paper's experiment.
-    pub(crate) fn heartbeat(&self) -> Time {
+    pub fn heartbeat(&self) -> Time {
         self.heartbeat.unwrap_or(Time(self.shortest_timeout().0.div_ceil(2)))
     }
 
     /// By default, the longest timeout.
-    pub(crate) fn backoff(&self) -> Time {
+    pub fn backoff(&self) -> Time {
         self.backoff.unwrap_or(self.longest_timeout())
     }
 
     /// The extra time that a node may wait after its nth attempt in a row.
-    pub(crate) fn backoff_after(&self, attempts: u32) -> TimeRange {
+    pub fn backoff_after(&self, attempts: u32) -> TimeRange {
         /// Ethernet stops doubling at the same point.
         const DOUBLINGS_MAX: u32 = 10;
         let max = match (self.retry, attempts) {
@@ -214,7 +214,7 @@ impl Timing {
     }
 
     /// The time after which a run counts as unfinished: that of 30 attempts.
-    pub(crate) fn patience(&self) -> Time {
+    pub fn patience(&self) -> Time {
         const ATTEMPTS: u64 = 30;
         let attempt = (self.longest_timeout() + self.backoff_after(1).max).max(self.delays.longest());
         attempt.times(ATTEMPTS).max(self.starts.longest().times(2)).min(Time::MAX)
@@ -271,7 +271,7 @@ impl Timing {
 pub struct TimingError {
     mistake: Mistake,
     /// The part of the input that is wrong.
-    pub(crate) text: String,
+    pub text: String,
 }
 
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
@@ -305,7 +305,7 @@ impl Mistake {
 
 impl TimingError {
     /// The key of the error's message, which quotes its text.
-    pub(crate) fn key(&self) -> &'static str {
+    pub fn key(&self) -> &'static str {
         match self.mistake {
             Mistake::NotANumber => "timing-not-a-number",
             Mistake::Negative => "timing-negative",

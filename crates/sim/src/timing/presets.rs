@@ -1,7 +1,7 @@
 //! Ready-made timings.
 
 use super::{Path, RetryPolicy, Table, Time, TimeRange, Timing};
-use crate::protocol::{Link, NodeId, Setup, Timer};
+use protocol::{Link, NodeId, Setup, Timer};
 
 /// A kind of network, with timeouts that suit it.
 #[derive(Clone, Copy, Debug, PartialEq, Eq, strum::IntoStaticStr, strum::VariantArray)]
@@ -18,7 +18,7 @@ const fn range(min_ms: u64, max_ms: u64) -> TimeRange {
 
 impl Timing {
     /// The timing of a lesson, apart from the settings that it lists.
-    pub(crate) fn plain(setup: &Setup) -> Timing {
+    pub fn plain(setup: &Setup) -> Timing {
         let mut timing = Timing::default();
         // Raft's `timeouts: equal`.
         if setup.cluster().duration(Timer::Detector).is_some_and(|range| range.start() == range.end()) {

@@ -2,7 +2,7 @@
 
 use super::time::fixed_point;
 use super::{BorrowedDraws, Mistake, Path, Table, Time, TimeRange, Timing, TimingError, Victim};
-use crate::protocol::{Link, NodeId, Setup};
+use protocol::{Link, NodeId, Setup};
 use strum::VariantArray as _;
 
 /// The value of a time that follows from other settings.
@@ -35,7 +35,7 @@ impl TimingKey {
     }
 
     /// Whether the setting has an effect on this cluster.
-    pub(crate) fn applies_to(self, setup: &Setup) -> bool {
+    pub fn applies_to(self, setup: &Setup) -> bool {
         self != TimingKey::Lease || setup.cluster().has_leases()
     }
 
@@ -131,7 +131,7 @@ impl Timing {
     }
 
     /// Returns the timing with the defaults of the settings that a text names.
-    pub(crate) fn reset(&self, setup: &Setup, settings: &str) -> Result<Timing, TimingError> {
+    pub fn reset(&self, setup: &Setup, settings: &str) -> Result<Timing, TimingError> {
         let mut timing = self.clone();
         for key in keys_and_values(settings).filter_map(|(name, _)| name.trim().parse().ok()) {
             timing.set(setup, key, &Timing::default().get(setup, key))?;

@@ -1,7 +1,7 @@
 //! Simulated time, and its notation.
 
 use super::{Mistake, TimingError};
-use crate::sim::SeededRng;
+use crate::SeededRng;
 use std::fmt;
 use std::ops::{Add, Sub};
 
@@ -38,24 +38,24 @@ impl Time {
 
     /// The time in tenths of a millisecond, for drawing.
     #[expect(clippy::cast_precision_loss, reason = "times are far below 2^53")]
-    pub(crate) fn ticks(self) -> f64 {
+    pub fn ticks(self) -> f64 {
         self.0 as f64
     }
 
     /// Rounds tenths of a millisecond down.
     #[expect(clippy::cast_possible_truncation, clippy::cast_sign_loss, reason = "the cast saturates")]
-    pub(crate) fn from_ticks(ticks: f64) -> Time {
+    pub fn from_ticks(ticks: f64) -> Time {
         Time(ticks as u64)
     }
 
     #[must_use]
-    pub(crate) fn times(self, factor: u64) -> Time {
+    pub fn times(self, factor: u64) -> Time {
         Time(self.0.saturating_mul(factor))
     }
 
     /// The next value in the series 0.1, 0.2, 0.5, 1, 2, 5, … that is not below this one.
     #[must_use]
-    pub(crate) fn rounded_up(self) -> Time {
+    pub fn rounded_up(self) -> Time {
         let mut series = (0..18).flat_map(|power| [1, 2, 5].map(|digit| Time(digit * 10_u64.pow(power))));
         series.find(|round| *round >= self).unwrap_or(self)
     }
@@ -125,7 +125,7 @@ impl Sub for Time {
 
 /// The times from which one is drawn uniformly. Both ends are included.
 #[derive(Clone, Copy, Debug, PartialEq, Eq, PartialOrd, Ord, Hash)]
-pub(crate) struct TimeRange {
+pub struct TimeRange {
     pub min: Time,
     pub max: Time,
 }

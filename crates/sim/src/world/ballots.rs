@@ -1,13 +1,13 @@
 //! The local steps that are offered to the user. Their plain ballots are kept unique.
 
-use crate::protocol::{Act, Ballot, Context, Node, NodeId, Numbering, Role, Setup};
-use crate::sim::{Event, World};
+use crate::{Event, World};
+use protocol::{Act, Ballot, Context, Node, NodeId, Numbering, Role, Setup};
 
 impl World {
     /// Moves a prepare to a higher ballot if another proposer may have used its ballot. That happens when the
     /// proposers' sequences overlap, or after a script has chosen ballots. Proposers with the same first ballot share
     /// ballots on purpose.
-    pub(crate) fn with_unused_ballot(&self, event: Event) -> Event {
+    pub fn with_unused_ballot(&self, event: Event) -> Event {
         let (Setup::Synod(config), &Event::Act(me, Act::Prepare { round })) = (&**self.setup(), &event)
         else {
             return event;
@@ -32,7 +32,7 @@ impl World {
     }
 
     /// Returns the same proposer's lowest prepare above a ballot, if this event is a prepare that is not above it.
-    pub(crate) fn raised_above(&self, event: &Event, ballot: Ballot) -> Option<Event> {
+    pub fn raised_above(&self, event: &Event, ballot: Ballot) -> Option<Event> {
         let (Setup::Synod(config), &Event::Act(proposer, Act::Prepare { round })) = (&**self.setup(), event)
         else {
             return None;
@@ -43,7 +43,7 @@ impl World {
     }
 
     /// Whether a node still acts as the leader, although another has won a higher ballot or term.
-    pub(crate) fn is_deposed(&self, node: NodeId) -> bool {
+    pub fn is_deposed(&self, node: NodeId) -> bool {
         let Some(own) = self.node(node).promised().filter(|_| self.node(node).leads()) else { return false };
         let leading = self.leaders().iter().filter_map(|leader| self.node(leader).promised());
         let mut won = self.ledger().led.keys().copied().chain(leading);
@@ -51,7 +51,7 @@ impl World {
     }
 
     /// Returns the node's local steps, as offered to the user.
-    pub(crate) fn offered_acts(&self, node: NodeId) -> impl Iterator<Item = Act> {
+    pub fn offered_acts(&self, node: NodeId) -> impl Iterator<Item = Act> {
         self.acts(node).into_iter().map(move |act| match self.with_unused_ballot(Event::Act(node, act)) {
             Event::Act(_, offered) => offered,
             _ => act,
@@ -59,7 +59,7 @@ impl World {
     }
 
     /// Returns the steps that a node takes only when it is told to. No scheduler or search takes them.
-    pub(crate) fn optional_acts(&self, node: NodeId) -> Vec<Act> {
+    pub fn optional_acts(&self, node: NodeId) -> Vec<Act> {
         match (self.node(node), &**self.setup()) {
             (_, setup) if setup.role(node) == Role::Client => {
                 let may_ask = self.check(&Event::Act(node, Act::Ask)).is_ok();

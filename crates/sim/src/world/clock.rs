@@ -3,8 +3,8 @@
 //!
 //! The clock only guides playback. Any timer may still fire at any moment, so no search or property depends on it.
 
-use crate::protocol::{NodeId, Timer};
-use crate::sim::{Event, PendingTimer, SeededRng, World};
+use crate::{Event, PendingTimer, SeededRng, World};
+use protocol::{NodeId, Timer};
 
 #[derive(Clone, Debug, Default, PartialEq, Eq)]
 pub(super) struct Clock {
@@ -20,14 +20,14 @@ impl World {
     }
 
     /// Returns the time until a timer runs out, if it counts down.
-    pub(crate) fn time_left(&self, pending: PendingTimer) -> Option<u32> {
+    pub fn time_left(&self, pending: PendingTimer) -> Option<u32> {
         let (.., deadline) =
             self.clock.deadlines.iter().find(|entry| (entry.0, entry.1) == (pending.node, pending.timer))?;
         Some(deadline.saturating_sub(self.clock.now))
     }
 
     /// Returns the timer that runs out first, and the time until then.
-    pub(crate) fn next_timeout(&self) -> Option<(&PendingTimer, u32)> {
+    pub fn next_timeout(&self) -> Option<(&PendingTimer, u32)> {
         self.timers
             .iter()
             .filter_map(|pending| Some((pending, self.time_left(*pending)?)))
@@ -35,7 +35,7 @@ impl World {
     }
 
     /// Whether nothing but a timer or the user can cause the next step.
-    pub(crate) fn is_quiet(&self) -> bool {
+    pub fn is_quiet(&self) -> bool {
         self.in_flight.iter().all(|packet| packet.is_held)
     }
 

@@ -1,7 +1,7 @@
 //! Servers that have executed conflicting commands. A crash or a wiped disk removes the evidence, but not the violation.
 
-use crate::protocol::{NodeId, Sequence};
-use crate::sim::World;
+use crate::World;
+use protocol::{NodeId, Sequence};
 use std::rc::Rc;
 
 /// Two sequences of commands of which neither is a prefix of the other, each with its node.
@@ -9,20 +9,20 @@ pub(crate) type Conflict = [(Sequence, NodeId); 2];
 
 /// The first conflicts that existed just before a crash or a wipe.
 #[derive(Clone, Debug, Default, PartialEq, Eq)]
-pub(crate) struct Divergence {
+pub struct Divergence {
     running: Option<Rc<Conflict>>,
     any: Option<Rc<Conflict>>,
 }
 
 impl World {
     /// Returns a conflict between two nodes that are or were running at the same time.
-    pub(crate) fn running_conflict(&self) -> Option<Conflict> {
+    pub fn running_conflict(&self) -> Option<Conflict> {
         let earlier = self.divergence.running.as_deref().cloned();
         earlier.or_else(|| self.conflict_among(|node| !self.is_down(node)))
     }
 
     /// Returns a present or earlier conflict between any two nodes.
-    pub(crate) fn any_conflict(&self) -> Option<Conflict> {
+    pub fn any_conflict(&self) -> Option<Conflict> {
         self.divergence.any.as_deref().cloned().or_else(|| self.conflict_among(|_| true))
     }
 
@@ -33,11 +33,12 @@ impl World {
         }
     }
 
-    pub(crate) fn divergence(&self) -> &Divergence {
+    pub fn divergence(&self) -> &Divergence {
         &self.divergence
     }
 
-    pub(crate) fn with_divergence(self, divergence: Divergence) -> Self {
+    #[must_use]
+    pub fn with_divergence(self, divergence: Divergence) -> Self {
         World { divergence, ..self }
     }
 
@@ -50,7 +51,7 @@ impl World {
 }
 
 /// Returns the first two sequences that conflict.
-pub(crate) fn first_conflict(states: &[(Sequence, NodeId)]) -> Option<Conflict> {
+pub fn first_conflict(states: &[(Sequence, NodeId)]) -> Option<Conflict> {
     let mut pairs =
         states.iter().enumerate().flat_map(|(index, b)| states[..index].iter().map(move |a| (a, b)));
     pairs.find(|(a, b)| !a.0.fits(&b.0)).map(|(a, b)| [a.clone(), b.clone()])

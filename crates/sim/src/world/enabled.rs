@@ -3,8 +3,8 @@
 //! Requests and partitions can be enabled but are not listed, because there are too many. Nor is the loss of a disk, which
 //! is outside the fault model.
 
-use crate::protocol::{NodeId, NodeSet, Value};
-use crate::sim::{Event, MsgId, NotEnabled, Packet, World};
+use crate::{Event, MsgId, NotEnabled, Packet, World};
+use protocol::{NodeId, NodeSet, Value};
 use std::rc::Rc;
 
 impl World {

@@ -6,9 +6,9 @@
 //! A state's fingerprint is the sum of its parts' fingerprints, so it can be computed without building a `World`. The
 //! probability of a collision is about 3 in 10⁸ among a million states, and 3 in 10⁶ among ten million.
 
-use crate::protocol::{Link, Node, NodeId, Set, Timer};
-use crate::sim::{Ledger, Packet, World};
+use crate::{Ledger, Packet, World};
 use foldhash::quality::FixedState;
+use protocol::{Link, Node, NodeId, Set, Timer};
 use std::hash::{BuildHasher, Hash};
 
 /// Returns the fingerprint of a state.
@@ -42,7 +42,7 @@ pub fn cuts_fingerprint(cuts: &Set<Link>) -> u64 {
 }
 
 /// Returns the fingerprint of the order of the lease timers. It adds nothing to a state without any.
-pub(crate) fn lease_order_fingerprint(order: &[NodeId]) -> u64 {
+pub fn lease_order_fingerprint(order: &[NodeId]) -> u64 {
     if order.is_empty() { 0 } else { fingerprint_of(&(order, "leases")) }
 }
 
@@ -99,7 +99,7 @@ pub fn ledger_fingerprint(ledger: &Ledger) -> u64 {
 /// made before it.
 fn calls_fingerprint(ledger: &Ledger) -> u64 {
     let calls_until = |step: u32| ledger.calls.iter().filter(|call| call.asked <= step).count();
-    let call = |call: &crate::sim::Call| {
+    let call = |call: &crate::Call| {
         let answer = call.answer.as_ref().map(|(result, step)| (result.clone(), calls_until(*step)));
         fingerprint_of(&(call.client, &call.command, answer))
     };

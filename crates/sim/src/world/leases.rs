@@ -2,19 +2,19 @@
 //!
 //! Searches and schedulers keep to it. A move by hand, or a timed run with a slow clock, can break it.
 
-use crate::protocol::{Grant, NodeId, Timer};
-use crate::sim::{Event, PendingTimer, Step, World};
+use crate::{Event, PendingTimer, Step, World};
+use protocol::{Grant, NodeId, Timer};
 
 /// What a step does to the lease or renewal timer of its node.
 #[derive(Clone, Copy, Debug, PartialEq, Eq, Hash)]
-pub(crate) struct LeaseChange {
+pub struct LeaseChange {
     fired: Option<Timer>,
     started: Option<Timer>,
 }
 
 impl LeaseChange {
     /// Returns `None` if the step leaves the timer alone.
-    pub(crate) fn of(step: &Step, node: NodeId, after: &World) -> Option<Self> {
+    pub fn of(step: &Step, node: NodeId, after: &World) -> Option<Self> {
         let fired = if let Event::Fire(_, timer) = step.event { Some(timer) } else { None };
         let fired = fired.filter(|timer| timer.is_for_leases());
         let started = after.lease_timer(node).filter(|pending| pending.set_at == after.steps);
@@ -24,12 +24,12 @@ impl LeaseChange {
     }
 
     /// Whether the node must be the first in the order. A leader may renew at any time.
-    pub(crate) fn must_be_first(self) -> bool {
+    pub fn must_be_first(self) -> bool {
         self.fired == Some(Timer::Lease)
     }
 
     /// Updates a [`World::lease_order`].
-    pub(crate) fn apply(self, order: &mut Vec<NodeId>, node: NodeId) {
+    pub fn apply(self, order: &mut Vec<NodeId>, node: NodeId) {
         if (self.fired, self.started) == (Some(Timer::Renewal), Some(Timer::Renewal)) {
             if let Some(older) = order.iter().position(|&server| server == node) {
                 order.remove(older);
@@ -48,7 +48,7 @@ impl LeaseChange {
 
 /// A grant that has ended while a leader's earlier lease still ran.
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
-pub(crate) struct EarlyExpiry {
+pub struct EarlyExpiry {
     pub server: NodeId,
     pub leader: NodeId,
     pub step: u32,
@@ -57,12 +57,12 @@ pub(crate) struct EarlyExpiry {
 impl World {
     /// The servers whose grants and leases are running, in the order in which those began. A leader appears once for each
     /// of its two rounds.
-    pub(crate) fn lease_order(&self) -> &[NodeId] {
+    pub fn lease_order(&self) -> &[NodeId] {
         &self.lease_order
     }
 
     /// A server's lease or renewal timer, if one is running.
-    pub(crate) fn lease_timer(&self, server: NodeId) -> Option<&PendingTimer> {
+    pub fn lease_timer(&self, server: NodeId) -> Option<&PendingTimer> {
         self.timers.iter().find(|pending| pending.timer.is_for_leases() && pending.node == server)
     }
 
@@ -83,7 +83,7 @@ impl World {
     }
 
     /// Returns the leader whose lease would outlast this server's grant, if that ended now.
-    pub(crate) fn outlasting_leader(&self, server: NodeId) -> Option<NodeId> {
+    pub fn outlasting_leader(&self, server: NodeId) -> Option<NodeId> {
         let mut earlier = self.lease_order.iter().copied().take_while(|&node| node != server);
         let grant = self.node(server).grant()?;
         let may_be_granted_to = |leader| [Grant::To(leader), Grant::Forgotten].contains(&grant);
@@ -91,7 +91,7 @@ impl World {
     }
 
     /// The latest grant that has ended too early.
-    pub(crate) fn early_expiry(&self) -> Option<EarlyExpiry> {
+    pub fn early_expiry(&self) -> Option<EarlyExpiry> {
         self.early_expiry
     }
 

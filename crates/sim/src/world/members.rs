@@ -1,23 +1,23 @@
 //! Asks the protocol who votes on a slot. A reconfiguration changes that in the middle of a run.
 
-use crate::protocol::{NodeId, NodeSet, Quorums};
-use crate::sim::World;
+use crate::World;
+use protocol::{NodeId, NodeSet, Quorums};
 
 impl World {
     /// The quorums of a slot, according to the node that has got furthest in the log.
-    pub(crate) fn quorums_in(&self, slot: u32) -> Option<Quorums> {
+    pub fn quorums_in(&self, slot: u32) -> Option<Quorums> {
         let first = self.setup.quorums()?;
         let voters = self.furthest().and_then(|node| self.voters_known_to(node, slot));
         Some(Quorums { voters: voters.unwrap_or(first.voters), ..first })
     }
 
     /// The quorums that the cluster needs in order to go on.
-    pub(crate) fn current_quorums(&self) -> Option<Quorums> {
+    pub fn current_quorums(&self) -> Option<Quorums> {
         self.quorums_in(self.next_slot())
     }
 
     /// The first slot that the furthest node has not executed.
-    pub(crate) fn next_slot(&self) -> u32 {
+    pub fn next_slot(&self) -> u32 {
         let Some(node) = self.furthest().map(|id| self.node(id)) else { return 0 };
         // A log may begin with slot 0, where "executed up to 0" is ambiguous.
         let is_at_start = self.setup.first_slot() == Some(0) && !node.has_passed(0);

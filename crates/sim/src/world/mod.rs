@@ -17,20 +17,20 @@ mod parts;
 mod requests;
 mod timestamps;
 
-pub(crate) use leases::{EarlyExpiry, LeaseChange};
+pub use leases::{EarlyExpiry, LeaseChange};
 pub use parts::Parts;
 
 use super::analysis::costs::CostBook;
 use super::schedule::turn::Turn;
 use super::step::{Notice, Step};
 use super::{Choice, Costs, Divergence, Event, Ledger, MsgId, NotEnabled, Report, Timing};
-use crate::protocol::script::Variable;
-use crate::protocol::{
+use clock::Clock;
+use observer::Observer;
+use protocol::script::Variable;
+use protocol::{
     Act, Effects, Field, Input, Link, Message, Node, NodeId, NodeSet, Sequence, Set, Setup, Timer,
     TimerChange, Trace,
 };
-use clock::Clock;
-use observer::Observer;
 use std::rc::Rc;
 use timetable::Timetable;
 
@@ -145,7 +145,8 @@ impl World {
         self.with_node(node, other.node(node).clone())
     }
 
-    pub(crate) fn with_node(&self, id: NodeId, node: Node) -> World {
+    #[must_use]
+    pub fn with_node(&self, id: NodeId, node: Node) -> World {
         let mut world = self.clone();
         world.nodes[id.index()] = Rc::new(node);
         world
@@ -185,17 +186,17 @@ impl World {
     }
 
     /// Whether a node has lost its disk. Analyses that rely on stable storage do not apply then.
-    pub(crate) fn has_lost_disk(&self) -> bool {
+    pub fn has_lost_disk(&self) -> bool {
         !self.wiped.is_empty()
     }
 
     /// Whether a node lost its disk during its latest outage.
-    pub(crate) fn is_freshly_wiped(&self, node: NodeId) -> bool {
+    pub fn is_freshly_wiped(&self, node: NodeId) -> bool {
         self.freshly_wiped.contains(node)
     }
 
     /// Whether a node keeps anything on stable storage.
-    pub(crate) fn has_stable_storage(&self, node: NodeId) -> bool {
+    pub fn has_stable_storage(&self, node: NodeId) -> bool {
         self.fields(node).iter().any(|field| field.stable)
     }
 
@@ -259,7 +260,7 @@ impl World {
     }
 
     /// The costs of the requests that have been executed, and the number of steps until the last of them was.
-    pub(crate) fn finished_costs(&self) -> (Costs, u32) {
+    pub fn finished_costs(&self) -> (Costs, u32) {
         self.costs.finished()
     }
 
@@ -274,7 +275,7 @@ impl World {
     }
 
     /// The choices that the last step made, oldest first.
-    pub(crate) fn latest_choices(&self) -> impl Iterator<Item = &Choice> {
+    pub fn latest_choices(&self) -> impl Iterator<Item = &Choice> {
         let choices = self.ledger.choices();
         let count = choices.iter().rev().take_while(|choice| choice.step == self.steps).count();
         (choices.len() - count..choices.len()).filter_map(|index| choices.get(index))

@@ -1,8 +1,8 @@
 //! A state as one node knows it: its own state, and what it has heard from the others.
 
 use super::{Packet, World};
-use crate::protocol::{Ballot, Map, Message, MessageKind, NodeId, Proposal};
-use crate::sim::{Envelope, Event, MsgId, NodeEvent, Step};
+use crate::{Envelope, Event, MsgId, NodeEvent, Step};
+use protocol::{Ballot, Map, Message, MessageKind, NodeId, Proposal};
 use std::rc::Rc;
 
 /// The node whose view a state is. The other nodes keep their initial states, which mean nothing.
@@ -41,7 +41,7 @@ impl World {
     }
 
     /// The ballot that a node has promised, as far as the observer knows.
-    pub(crate) fn known_promise(&self, node: NodeId) -> Option<Ballot> {
+    pub fn known_promise(&self, node: NodeId) -> Option<Ballot> {
         match self.observer() {
             Some(observer) if observer.node != node => observer.heard(node)?.promised,
             _ => self.node(node).promised(),
@@ -49,7 +49,7 @@ impl World {
     }
 
     /// A node's latest vote, as far as the observer knows.
-    pub(crate) fn known_vote(&self, node: NodeId, slot: Option<u32>) -> Option<Proposal> {
+    pub fn known_vote(&self, node: NodeId, slot: Option<u32>) -> Option<Proposal> {
         match (self.observer(), slot) {
             (Some(observer), _) if observer.node != node => observer.heard(node)?.votes.get(&slot).cloned(),
             (_, Some(slot)) => self.node(node).accepted_in(slot),
@@ -58,14 +58,14 @@ impl World {
     }
 
     /// Makes this the view of a node that has heard nothing.
-    pub(in crate::sim) fn observe_from(&mut self, node: NodeId) {
+    pub(crate) fn observe_from(&mut self, node: NodeId) {
         self.discard_messages();
         self.ledger = Rc::default();
         self.observer = Some(Rc::new(Observer { node, heard: Map::default() }));
     }
 
     /// Returns the simulator's event for a node's. A message is put in flight first, whether or not it was sent.
-    pub(in crate::sim) fn stage_event(&mut self, event: &NodeEvent) -> Event {
+    pub(crate) fn stage_event(&mut self, event: &NodeEvent) -> Event {
         let Envelope { from, to, message } = match event {
             NodeEvent::Local(event) => return event.clone(),
             NodeEvent::Receive(envelope) => Envelope::clone(envelope),
@@ -78,7 +78,7 @@ impl World {
     }
 
     /// Applies an event at a node, and keeps no message in flight. Returns `None` if it is not enabled.
-    pub(crate) fn apply_at_node(&mut self, event: &NodeEvent) -> Option<Step> {
+    pub fn apply_at_node(&mut self, event: &NodeEvent) -> Option<Step> {
         let event = self.stage_event(event);
         let step = self.apply(&event).ok();
         self.discard_messages();
@@ -86,7 +86,7 @@ impl World {
     }
 
     /// Tells the observer about a message that it has received.
-    pub(in crate::sim) fn hear(&mut self, Packet { from, message, .. }: &Packet) {
+    pub(crate) fn hear(&mut self, Packet { from, message, .. }: &Packet) {
         let Some(observer) = self.observer.as_mut().map(Rc::make_mut) else { return };
         let earlier = observer.heard(*from);
         let numbering = self.setup.numbering();

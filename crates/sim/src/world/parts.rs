@@ -1,10 +1,10 @@
 //! Splits a `World` into parts and reassembles it, so that the model checker can share parts between states.
 
 use super::{Clock, Packet, PendingTimer, World};
-use crate::protocol::{Input, Link, Node, NodeId, NodeSet, Observation, Sequence, Set, Setup};
-use crate::sim::analysis::costs::CostBook;
-use crate::sim::schedule::turn::Turn;
-use crate::sim::{Divergence, Event, Ledger, MsgId, Step};
+use crate::analysis::costs::CostBook;
+use crate::schedule::turn::Turn;
+use crate::{Divergence, Event, Ledger, MsgId, Step};
+use protocol::{Input, Link, Node, NodeId, NodeSet, Observation, Sequence, Set, Setup};
 use std::rc::Rc;
 
 /// The parts of a [`World`] that affect future steps.
@@ -63,7 +63,7 @@ impl World {
     }
 
     /// Delivers a copy of a message that was delivered earlier, as if it had been duplicated beforehand.
-    pub(crate) fn redeliver(&mut self, packet: &Packet) -> Step {
+    pub fn redeliver(&mut self, packet: &Packet) -> Step {
         let id = MsgId(self.messages_sent);
         self.messages_sent += 1;
         self.in_flight.push(Rc::new(Packet { id, copy_of: Some(packet.id), ..packet.clone() }));
@@ -73,13 +73,13 @@ impl World {
     }
 
     /// Forgets the messages in flight, which will never be delivered. Later messages get the same ids as if they had stayed.
-    pub(crate) fn discard_messages(&mut self) {
+    pub fn discard_messages(&mut self) {
         self.in_flight.clear();
         self.timetable = None;
     }
 
     /// Returns the observations that an enabled event at this node would report to the ledger.
-    pub(crate) fn observations(&self, id: NodeId, event: &Event) -> Vec<Observation> {
+    pub fn observations(&self, id: NodeId, event: &Event) -> Vec<Observation> {
         let mut input = match event {
             Event::Request(_, value) => Some(Input::Request(value.clone())),
             Event::Act(_, act) => Some(Input::Act(*act)),

@@ -3,13 +3,13 @@
 //! A client numbers the commands that it is given. The number is part of the event, so a stored run says which of its
 //! requests are retries. Generated commands need none: the name `m3` already stands for a client and its sequence number.
 
-use crate::protocol::store::Operation;
-use crate::protocol::{Field, FieldKey, FieldValue, NodeId, Role, Setup, Timer, Value};
-use crate::sim::{Event, World};
+use crate::{Event, World};
+use protocol::store::Operation;
+use protocol::{Field, FieldKey, FieldValue, NodeId, Role, Setup, Timer, Value};
 
 /// Why a reconfiguration would be an ordinary command without any effect.
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
-pub(crate) enum Futility {
+pub enum Futility {
     NoNewServers,
     AlreadyChosen,
     NoConfigurations,
@@ -17,7 +17,7 @@ pub(crate) enum Futility {
 
 impl Futility {
     /// The key of the explanation in the text catalogue.
-    pub(crate) fn key(self) -> &'static str {
+    pub fn key(self) -> &'static str {
         match self {
             Futility::NoNewServers => "reconfig-no-new-servers",
             Futility::AlreadyChosen => "reconfig-again",
@@ -29,7 +29,7 @@ impl Futility {
 impl World {
     /// Returns `None` unless the event asks for a reconfiguration that cannot take effect. It stays enabled, because
     /// stored runs may have one.
-    pub(crate) fn futility(&self, event: &Event) -> Option<Futility> {
+    pub fn futility(&self, event: &Event) -> Option<Futility> {
         let Event::Request(_, command) = event else { return None };
         let cluster = self.setup().cluster();
         if matches!(Operation::parse(command.as_str()), Operation::Reconfigure(_)) {
@@ -54,7 +54,7 @@ impl World {
 
     /// Returns the event that repeats the latest request with this text, or `None` if there has been none. A node's own
     /// requests come first.
-    pub(crate) fn retried_request(&self, node: NodeId, text: &str) -> Option<Event> {
+    pub fn retried_request(&self, node: NodeId, text: &str) -> Option<Event> {
         if self.retries_only_by_timer() {
             let is_awaited = |field: &Field| {
                 field.key == FieldKey::WaitsFor
@@ -69,12 +69,12 @@ impl World {
     }
 
     /// PMMC's client would give any request a new number.
-    pub(crate) fn retries_only_by_timer(&self) -> bool {
+    pub fn retries_only_by_timer(&self) -> bool {
         matches!(**self.setup(), Setup::Pmmc(_))
     }
 
     /// Returns the event that gives a node exactly this command. A client that is blocked on it sends it again.
-    pub(crate) fn submission(&self, node: NodeId, command: Value) -> Event {
+    pub fn submission(&self, node: NodeId, command: Value) -> Event {
         if self.node(node).blocking_request().is_some_and(|request| request.as_str() == command.as_str()) {
             return Event::Fire(node, Timer::Retry);
         }
@@ -87,7 +87,7 @@ impl World {
     }
 
     /// Returns a command that has not been requested in this run: n1, n2 and so on.
-    pub(crate) fn unused_command(&self) -> Value {
+    pub fn unused_command(&self) -> Value {
         let is_unused = |command: &Value| self.ledger().slots.asked.iter().all(|asked| asked != command);
         (1..u32::MAX)
             .map(|number| Value::new(&format!("n{number}")))

@@ -3,11 +3,11 @@
 //! An event happens at its timestamp. Most have none, which keeps links short: the timetable's next event then happens
 //! when it is due, and any other one now. A move by hand always happens now, so it may need a timestamp to say so.
 
-use crate::sim::{ClockEvent, Event, Step, Time, Victim, World};
+use crate::{ClockEvent, Event, Step, Time, Victim, World};
 
 impl World {
     /// Returns the time at which an event would happen.
-    pub(crate) fn time_of(&self, event: &Event) -> Option<Time> {
+    pub fn time_of(&self, event: &Event) -> Option<Time> {
         let now = self.time()?;
         Some(match event.as_clock() {
             Some(ClockEvent::Wait(duration)) => now + *duration,
@@ -37,7 +37,7 @@ impl World {
     }
 
     /// Returns a series of moves by hand that all happen at this time.
-    pub(crate) fn all_at(&self, time: Time, events: Vec<Event>) -> Vec<Event> {
+    pub fn all_at(&self, time: Time, events: Vec<Event>) -> Vec<Event> {
         let mut world = self.clone();
         let take = |event| {
             let event = world.at(time, event);
@@ -49,7 +49,7 @@ impl World {
     }
 
     /// Returns the event that repeats the step into this state, at the same time.
-    pub(crate) fn event_of<'a>(&'a self, last: &'a Step) -> &'a Event {
+    pub fn event_of<'a>(&'a self, last: &'a Step) -> &'a Event {
         self.timetable().and_then(|timetable| timetable.stamped.as_ref()).unwrap_or(&last.event)
     }
 

@@ -3,16 +3,16 @@
 //! The timetable follows from the events, like the rest of a state. Any event stays possible at any time, so time
 //! restricts no run, and no search or property depends on it. `timestamps.rs` decides when an event happens.
 
-use crate::protocol::{Act, MessageKind, NodeId, NodeSet, Role, Setup, Timer};
-use crate::sim::timing::{TimeRange, renewal_after};
-use crate::sim::{
+use crate::timing::{TimeRange, renewal_after};
+use crate::{
     BorrowedDraws, ClockEvent, Draw, Event, MsgId, Packet, PendingTimer, SeededRng, Step, Time, Timing,
     Victim, World,
 };
+use protocol::{Act, MessageKind, NodeId, NodeSet, Role, Setup, Timer};
 use std::rc::Rc;
 
 #[derive(Clone, Debug, PartialEq, Eq)]
-pub(crate) struct Timetable {
+pub struct Timetable {
     pub timing: Rc<Timing>,
     pub now: Time,
     /// One for each message in flight, in the same order.
@@ -35,7 +35,7 @@ pub(crate) struct Timetable {
 
 /// A message's way through the network.
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
-pub(crate) struct Transit {
+pub struct Transit {
     pub id: MsgId,
     pub sent: Time,
     pub arrival: Time,
@@ -51,7 +51,7 @@ impl Transit {
 
 /// The span in which a timer runs down.
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
-pub(crate) struct Deadline {
+pub struct Deadline {
     pub pending: PendingTimer,
     pub started: Time,
     pub due: Time,
@@ -190,7 +190,7 @@ impl Timetable {
 
 impl World {
     /// The timetable, if time is on.
-    pub(crate) fn timetable(&self) -> Option<&Timetable> {
+    pub fn timetable(&self) -> Option<&Timetable> {
         self.timetable.as_deref()
     }
 
@@ -205,7 +205,7 @@ impl World {
     }
 
     /// The settings of the clock, or those that it had when it was turned off.
-    pub(crate) fn last_timing(&self) -> Option<&Rc<Timing>> {
+    pub fn last_timing(&self) -> Option<&Rc<Timing>> {
         self.timing().or(self.stopped_timing.as_ref())
     }
 

@@ -2,8 +2,8 @@
 
 use super::icons::icon;
 use super::words::localized_attr;
-use crate::app::ViewChange;
 use crate::ui::store::{Dispatch, send};
+use app::ViewChange;
 use web_sys::HtmlDialogElement;
 use yew::prelude::*;
 

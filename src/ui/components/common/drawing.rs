@@ -1,8 +1,8 @@
 //! Renders a lesson's illustration as SVG, with a CSS class for each shape's meaning.
 
-use crate::picture::number as px;
-use crate::scene::{Anchor, Illustration, Ink, Part, Point, Shape};
 use crate::ui::store::slot_attribute;
+use scene::picture::number as px;
+use scene::{Anchor, Illustration, Ink, Part, Point, Shape};
 use yew::prelude::*;
 
 /// Renders a lesson's figure. It is not interactive, and screen readers announce it as a single image.

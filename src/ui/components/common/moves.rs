@@ -1,10 +1,10 @@
 //! Buttons that apply an event. They are disabled while a task or challenge forbids it.
 
 use super::words::localized_attr;
-use crate::app::Simulation;
-use crate::scene::Verb;
-use crate::sim::{Event, Restrictions};
 use crate::ui::store::{send, use_dispatch, use_language};
+use app::Simulation;
+use scene::Verb;
+use sim::{Event, Restrictions};
 use yew::prelude::*;
 
 /// Returns the moves that are forbidden now.

@@ -1,11 +1,11 @@
 //! Gives the names of nodes in a text their colours. Pointing at one highlights its node.
 
-use crate::protocol::{NodeId, Setup};
-use crate::scene::{Target, node_slot};
-use crate::text::{Mention, node_label, node_mentions};
 use crate::ui::platform::dom;
 use crate::ui::store::{slot_attribute, target_attribute};
+use protocol::{NodeId, Setup};
+use scene::{Target, node_slot};
 use std::rc::Rc;
+use text::{Mention, node_label, node_mentions};
 use yew::prelude::*;
 
 /// The cluster that the page's texts are about, as a context.

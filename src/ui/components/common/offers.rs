@@ -2,10 +2,10 @@
 
 use super::moves::Move;
 use super::words::localized_attr;
-use crate::app::Simulation;
-use crate::scene::{Offer, Target};
-use crate::sim::MsgId;
 use crate::ui::store::{messages_attribute, target_attribute};
+use app::Simulation;
+use scene::{Offer, Target};
+use sim::MsgId;
 use yew::prelude::*;
 
 /// Renders a button for each offer, with its shortcut.

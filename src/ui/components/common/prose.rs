@@ -1,13 +1,12 @@
 //! Renders a lesson's prose as elements. Its text is never interpreted as HTML.
 
 use super::stored_picture::StoredPicture;
-use crate::article::html::Node;
-use crate::article::prose::{Prose, STORED_PICTURE};
-use crate::lesson;
-use crate::lesson::Block;
-use crate::text::Met;
 use crate::ui::pages::glossary::marked;
 use crate::ui::platform::document::site_catalogue;
+use app::article::html::Node;
+use app::article::prose::{Prose, STORED_PICTURE};
+use lesson::Block;
+use text::Met;
 use yew::prelude::*;
 use yew::virtual_dom::VTag;
 

@@ -1,7 +1,7 @@
 //! A QR code as SVG.
 
 use super::words::localized_attr;
-use crate::share::Qr;
+use lesson::share::Qr;
 use yew::prelude::*;
 
 pub fn qr_html(qr: &Qr) -> Html {

@@ -1,11 +1,11 @@
 //! One of a lecture's own pictures, or the notice that it is missing.
 
-use crate::lesson::pictures::media_type;
-use crate::protocol::script::shortened;
-use crate::text::say;
 use crate::ui::components::common::words::{leaf, nothing};
 use crate::ui::platform::document::site_catalogue;
 use crate::ui::platform::pictures::{self, Lookup};
+use lesson::pictures::media_type;
+use protocol::script::shortened;
+use text::say;
 use yew::prelude::*;
 
 const NAME_LENGTH_MAX: usize = 80;

@@ -1,15 +1,15 @@
 //! The form for a timing: presets, sliders, and the exact settings as text.
 
 use super::words::{button, leaf, localized, localized_attr};
-use crate::protocol::Setup;
-use crate::scene::Slider;
-use crate::scene::measurement::{preset_text, retry_text};
-use crate::share::timing_error_words;
-use crate::sim::{NetworkPreset, RetryPolicy, ShortLease, Timing, TimingKey};
-use crate::text::say;
 use crate::ui::store::use_language;
+use lesson::share::timing_error_words;
+use protocol::Setup;
+use scene::Slider;
+use scene::measurement::{preset_text, retry_text};
+use sim::{NetworkPreset, RetryPolicy, ShortLease, Timing, TimingKey};
 use std::rc::Rc;
 use strum::VariantArray as _;
+use text::say;
 use web_sys::{HtmlInputElement, HtmlSelectElement, HtmlTextAreaElement};
 use yew::prelude::*;
 

@@ -1,9 +1,9 @@
 //! Small helpers for markup: catalogue text, boolean attributes and plain buttons.
 
-use crate::protocol::MessageKind;
-use crate::scene::stage::emphasis::is_reply;
-use crate::text::{current_language, say};
 use crate::ui::store::slot_attribute;
+use protocol::MessageKind;
+use scene::stage::emphasis::is_reply;
+use text::{current_language, say};
 use yew::prelude::*;
 
 /// Returns a catalogue message as an attribute value.

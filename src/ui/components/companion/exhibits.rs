@@ -1,13 +1,13 @@
 //! The running algorithm and the proof, on a slide or beside the stage.
 
 use super::grid::static_grid;
-use crate::app::{AppState, LayoutChange};
-use crate::article::sheet::sheet;
-use crate::scene::{self, ProofStep};
-use crate::text::say;
 use crate::ui::components::common::prose;
 use crate::ui::components::common::words::{flag, localized_attr};
 use crate::ui::store::{Dispatch, OpenRun, send};
+use app::article::sheet::sheet;
+use app::{AppState, LayoutChange};
+use scene::ProofStep;
+use text::say;
 use yew::prelude::*;
 
 pub fn algorithm(state: &AppState) -> Html {

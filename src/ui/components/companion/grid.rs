@@ -1,15 +1,15 @@
 //! The log grid and the ballot table.
 
 use super::exhibits::ProofList;
-use crate::app::{LayoutChange, Playback};
-use crate::picture::decimal;
-use crate::scene::{self, CellState, Emphasis, GridCell, GridFormat, GridKind, GridRow, GridWindow};
-use crate::text::say;
 use crate::ui::components::common::icons::icon;
 use crate::ui::components::common::words::{button, flag, localized, nothing};
 use crate::ui::components::stage::card::{dots, value_pill};
 use crate::ui::store::{Dispatch, OpenRun, send, slot_attribute, use_dispatch, use_language};
+use app::{LayoutChange, Playback};
+use scene::picture::decimal;
+use scene::{CellState, Emphasis, GridCell, GridFormat, GridKind, GridRow, GridWindow};
 use std::rc::Rc;
+use text::say;
 use yew::prelude::*;
 
 /// With more rows than this, a cell's text shares one line and empty columns shrink.

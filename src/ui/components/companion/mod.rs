@@ -12,28 +12,28 @@ use super::common::icons::icon;
 use super::common::words::{flag, localized, localized_attr, nothing};
 use super::diagram::bar::DiagramBar;
 use super::diagram::{DiagramView, Reach, Sight};
-use crate::app::{
-    AppState, DiagramPlace, LaneChange, LayoutChange, Playback, Request, Session, TimeChange, TimeTab,
-    TimeView,
-};
-use crate::protocol::{NodeId, Role, Setup};
-use crate::scene::diagram::Form;
-use crate::scene::what_if::Past;
-use crate::scene::{self, JournalRow, Marks};
-use crate::sim::History;
-use crate::text::Label as _;
-use crate::text::{Arg, say};
 use crate::ui::platform::dom;
 use crate::ui::store::{
     Dispatch, OpenRun, StateProps, send, slot_attribute, target_attribute, use_dispatch, use_language,
 };
+use app::{
+    AppState, DiagramPlace, LaneChange, LayoutChange, Playback, Request, Session, TimeChange, TimeTab,
+    TimeView,
+};
 use grid::GridView;
 use neighbour::NeighbourRung;
 use paired::pair;
+use protocol::{NodeId, Role, Setup};
 use rules::rules_page;
 use runs::runs_panel;
+use scene::diagram::Form;
+use scene::what_if::Past;
+use scene::{JournalRow, Marks};
+use sim::History;
 use specification::spec_page;
 use std::rc::Rc;
+use text::Label as _;
+use text::{Arg, say};
 use yew::prelude::*;
 
 /// The space–time panel of the open run.
@@ -250,7 +250,7 @@ fn LaneMenu(LaneMenuProps { lanes, groups }: &LaneMenuProps) -> Html {
     let is_last = groups.iter().filter(|group| group.1).count() == 1;
     let group = |&(role, is_shown): &(Role, bool)| {
         html! {
-            <label><input type="checkbox" checked={is_shown} disabled={is_shown && is_last} onchange={send(dispatch, Request::Time(TimeChange::Group(role)))} />{ crate::text::plural_role(role) }</label>
+            <label><input type="checkbox" checked={is_shown} disabled={is_shown && is_last} onchange={send(dispatch, Request::Time(TimeChange::Group(role)))} />{ text::plural_role(role) }</label>
         }
     };
     html! {

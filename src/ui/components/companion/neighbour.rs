@@ -1,15 +1,15 @@
 //! The Ladder tab: two diagrams that compare one schedule on adjacent rungs.
 
 use super::paired::framed;
-use crate::app::{Request, Session, Simulation, TimeChange, TimeView};
-use crate::scene::diagram::Story;
-use crate::scene::{self, Lanes, SCHEDULE_MAX, Stretch};
-use crate::sim::{History, MomentId, transpose};
-use crate::text::Label as _;
-use crate::text::say;
 use crate::ui::components::common::words::{button, flag, leaf, localized, localized_attr};
 use crate::ui::store::{Dispatch, send, use_dispatch, use_language};
+use app::{Request, Session, Simulation, TimeChange, TimeView};
+use scene::diagram::Story;
+use scene::{Lanes, SCHEDULE_MAX, Stretch};
+use sim::{History, MomentId, transpose};
 use std::rc::Rc;
+use text::Label as _;
+use text::say;
 use yew::prelude::*;
 
 /// Props that compare runs by their size and cursor, because moments are immutable.

@@ -1,11 +1,11 @@
 //! Static diagrams for compared runs and adjacent rungs.
 
-use crate::app::Session;
-use crate::scene::diagram::{Diagram, Story};
-use crate::scene::{Stretch, run_title};
-use crate::sim::{MomentId, compare};
 use crate::ui::components::common::words::localized_attr;
 use crate::ui::components::diagram::{picture, placed};
+use app::Session;
+use scene::diagram::{Diagram, Story};
+use scene::{Stretch, run_title};
+use sim::{MomentId, compare};
 use yew::prelude::*;
 
 /// The number of steps that are shown around the one in which two runs part.

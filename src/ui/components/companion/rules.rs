@@ -1,7 +1,7 @@
 //! The Rules tab: the protocol's pseudo-code beside that of the protocol it modifies.
 
-use crate::scene::{RuleRow, RuleSheet};
 use crate::ui::components::common::words::{flag, localized_attr};
+use scene::{RuleRow, RuleSheet};
 use yew::prelude::*;
 
 /// Renders the rules beside those of the protocol that they modify.

@@ -1,14 +1,14 @@
 //! The runs panel: branches and their actions, named moments, and the comparison of two runs.
 
-use crate::app::{Playback, Request, RunsAction, Session};
-use crate::protocol::saturating_u32;
-use crate::scene::{self, RunRow, SideBySide};
-use crate::sim::{MomentId, NAME_LENGTH_MAX};
-use crate::text::say;
 use crate::ui::components::common::icons::icon;
 use crate::ui::components::common::words::{flag, leaf, localized, localized_attr};
 use crate::ui::store::{Dispatch, send, use_dispatch, use_language};
+use app::{Playback, Request, RunsAction, Session};
+use protocol::saturating_u32;
+use scene::{RunRow, SideBySide};
+use sim::{MomentId, NAME_LENGTH_MAX};
 use std::rc::Rc;
+use text::say;
 use web_sys::HtmlInputElement;
 use yew::prelude::*;
 

@@ -1,11 +1,11 @@
 //! The Specification tab: the TLA+ text with the last action highlighted, the values of its conjuncts, and the enabled
 //! actions.
 
-use crate::app::{CheckAction, ExportFormat, Request, Simulation, ToolsAction};
-use crate::check::spec::TlcFile;
-use crate::scene::{SpecLine, SpecSheet};
 use crate::ui::components::common::words::{button, flag, leaf, localized, localized_attr};
 use crate::ui::store::{Dispatch, send};
+use app::{CheckAction, ExportFormat, Request, Simulation, ToolsAction};
+use check::spec::TlcFile;
+use scene::{SpecLine, SpecSheet};
 use std::rc::Rc;
 use yew::prelude::*;
 

@@ -1,12 +1,12 @@
 //! The band below the diagram that answers *Why?*
 
 use super::DiagramProps;
-use crate::picture::number as px;
-use crate::scene::Size;
-use crate::scene::diagram::Diagram;
 use crate::ui::components::common::icons::icon;
 use crate::ui::components::common::words::{icon_button, leaf, localized_attr};
 use crate::ui::platform::dom;
+use scene::Size;
+use scene::diagram::Diagram;
+use scene::picture::number as px;
 use yew::prelude::*;
 
 /// The text's size depends on the window and not on the diagram, whose size it changes.

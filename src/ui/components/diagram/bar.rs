@@ -1,8 +1,8 @@
 //! The clock and the warning about unsafe rules, for a diagram that stands in for the stage.
 
-use crate::scene::{Flow, unsafe_rules};
 use crate::ui::components::stage::clock::{Clock, ClockProps};
 use crate::ui::hooks::motion::Motion;
+use scene::{Flow, unsafe_rules};
 use yew::prelude::*;
 
 #[component]

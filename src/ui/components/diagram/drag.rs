@@ -4,19 +4,19 @@
 //! from under the pointer.
 
 use super::{DiagramProps, Reach, Sight, pointer_x};
-use crate::picture::number as px;
-use crate::scene::Size;
-use crate::scene::diagram::Diagram;
-use crate::scene::what_if::{Destination, Landing};
-use crate::sim::MsgId;
-use crate::text::say;
 use crate::ui::components::common::words::{flag, nothing};
 use crate::ui::platform::document::set_root_attr;
 use crate::ui::platform::window;
 use crate::ui::store::{Dispatch, use_dispatch};
 use gloo_events::{EventListener, EventListenerOptions};
+use scene::Size;
+use scene::diagram::Diagram;
+use scene::picture::number as px;
+use scene::what_if::{Destination, Landing};
+use sim::MsgId;
 use std::cell::RefCell;
 use std::rc::Rc;
+use text::say;
 use wasm_bindgen::JsCast;
 use yew::prelude::*;
 

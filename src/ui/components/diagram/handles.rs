@@ -3,16 +3,16 @@
 use super::drag::Drag;
 use super::menu::Menu;
 use super::{DiagramProps, Reach, placed};
-use crate::app::{MessageAction, Simulation, ViewChange};
-use crate::picture::number as px;
-use crate::scene::Target;
-use crate::scene::diagram::{Diagram, Form, Handle, Pick, Subject, Trail};
-use crate::sim::{Event, MsgId};
-use crate::text::say;
 use crate::ui::components::common::icons::icon;
 use crate::ui::components::common::moves::Move;
 use crate::ui::store::{Dispatch, send, target_attribute};
+use app::{MessageAction, Simulation, ViewChange};
+use scene::Target;
+use scene::diagram::{Diagram, Form, Handle, Pick, Subject, Trail};
+use scene::picture::number as px;
+use sim::{Event, MsgId};
 use std::rc::Rc;
+use text::say;
 use yew::prelude::*;
 
 pub struct Controls<'a> {

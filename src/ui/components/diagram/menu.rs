@@ -1,17 +1,17 @@
 //! The menu of a message, a node or a place on the diagram.
 
 use super::{DiagramProps, Reach, Sight, pointer_x};
-use crate::app::{Playback, Request};
-use crate::picture::{decimal, number as px};
-use crate::scene::causes::Why;
-use crate::scene::diagram::{Diagram, Form, Handle, Pick, Subject};
-use crate::scene::{Rect, Target, View, offers};
-use crate::text::say;
 use crate::ui::components::common::offers::buttons;
 use crate::ui::components::common::words::{button, flag, leaf, localized, nothing};
 use crate::ui::platform::dom;
 use crate::ui::store::{Dispatch, send, target_attribute};
+use app::{Playback, Request};
+use scene::causes::Why;
+use scene::diagram::{Diagram, Form, Handle, Pick, Subject};
+use scene::picture::{decimal, number as px};
+use scene::{Rect, Target, View, offers};
 use std::rc::Rc;
+use text::say;
 use web_sys::HtmlElement;
 use yew::prelude::*;
 

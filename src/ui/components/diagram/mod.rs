@@ -7,19 +7,19 @@ mod handles;
 mod menu;
 mod scroll;
 
-use crate::app::WhatIfAction;
-use crate::picture::inline::InlineSvg;
-use crate::picture::number as px;
-use crate::scene::causes::Why;
-use crate::scene::diagram::key::Mark;
-use crate::scene::diagram::{Diagram, Entrances, Form, Plan, Story, Window};
-use crate::scene::what_if::{Change, Past};
-use crate::scene::{Lanes, Marks, Rect, Size, StepGroup};
-use crate::sim::MsgId;
-use crate::text::{current_language, say};
 use crate::ui::hooks::size::use_size_callback;
 use crate::ui::store::{use_dispatch, use_language};
+use app::WhatIfAction;
+use scene::causes::Why;
+use scene::diagram::key::Mark;
+use scene::diagram::{Diagram, Entrances, Form, Plan, Story, Window};
+use scene::picture::inline::InlineSvg;
+use scene::picture::number as px;
+use scene::what_if::{Change, Past};
+use scene::{Lanes, Marks, Rect, Size, StepGroup};
+use sim::MsgId;
 use std::rc::Rc;
+use text::{current_language, say};
 use yew::prelude::*;
 
 /// What the controls can change.

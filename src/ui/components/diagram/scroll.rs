@@ -1,9 +1,9 @@
 //! Scrolls the diagram by whole rounds. The window scrolls natively over an empty track, while the picture stays in place
 //! and is drawn from another step. So the window's edge never cuts a label.
 
-use crate::scene::diagram::Page;
 use crate::ui::components::common::icons::icon;
 use crate::ui::components::common::words::{icon_button, localized_attr};
+use scene::diagram::Page;
 use web_sys::Element;
 use yew::prelude::*;
 

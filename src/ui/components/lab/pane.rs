@@ -2,9 +2,6 @@
 
 use super::verdicts::progress;
 use super::with_code;
-use crate::app::{LabAction, LabView, Navigation, Route, VerdictsView, stage_title};
-use crate::protocol::script::LabStage;
-use crate::text::say;
 use crate::ui::components::common::icons::icon;
 use crate::ui::components::common::slow_check::SlowCheckNotice;
 use crate::ui::components::common::source_editor::{SourceEditor, Syntax};
@@ -13,7 +10,10 @@ use crate::ui::components::common::words::{button, flag, leaf, localized, locali
 use crate::ui::hooks::motion::Motion;
 use crate::ui::platform::document::site_catalogue;
 use crate::ui::store::{Dispatch, Store, send, use_dispatch, use_language};
+use app::{LabAction, LabView, Navigation, Route, VerdictsView, stage_title};
+use protocol::script::LabStage;
 use std::rc::Rc;
+use text::say;
 use yew::prelude::*;
 
 #[derive(PartialEq, Properties)]

@@ -1,9 +1,9 @@
 //! The short reference of the handlers, the host's functions and Rhai.
 
 use super::with_code;
-use crate::protocol::script::Handler;
-use crate::text::say;
 use crate::ui::components::common::words::{leaf, localized};
+use protocol::script::Handler;
+use text::say;
 use yew::prelude::*;
 
 /// Code samples, each with the catalogue key of its explanation.

@@ -1,14 +1,14 @@
 //! The verdicts on the student's code.
 
 use super::with_code;
-use crate::app::{LabAction, Route, VerdictsView};
-use crate::check::lab::{Requirement, Status};
-use crate::protocol::script::LabStage;
-use crate::scene::lab::FailureView;
-use crate::text::say;
 use crate::ui::components::common::icons::icon;
 use crate::ui::components::common::words::{button, flag, leaf, localized, localized_attr};
 use crate::ui::store::{Dispatch, send};
+use app::{LabAction, Route, VerdictsView};
+use check::lab::{Requirement, Status};
+use protocol::script::LabStage;
+use scene::lab::FailureView;
+use text::say;
 use yew::prelude::*;
 
 pub fn verdicts(dispatch: &Dispatch, view: &VerdictsView, stage: LabStage) -> Html {

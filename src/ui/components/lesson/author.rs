@@ -1,13 +1,13 @@
 //! The lesson editor. Every edit is played at once.
 
-use crate::app::{Author, AuthorAction, EditorAction, EditorView};
-use crate::text::say;
 use crate::ui::components::common::source_editor::{SourceEditor, Syntax};
 use crate::ui::components::common::split_pane::SplitPane;
 use crate::ui::components::common::words::{button, flag, leaf, localized, localized_attr};
 use crate::ui::platform::url;
 use crate::ui::store::{Dispatch, send, use_dispatch, use_language};
+use app::{Author, AuthorAction, EditorAction, EditorView};
 use std::rc::Rc;
+use text::say;
 use yew::prelude::*;
 
 /// Renders the actions on a custom lesson while the editor is closed.

@@ -7,18 +7,18 @@ pub mod task;
 
 use super::common::words::{button, lang_attr, leaf, localized, localized_attr};
 use super::common::{drawing, prose};
-use crate::app::{
-    AppState, Author, DuelAnswer, Jump, LessonPage, Navigation, OptionOrder, Page, Playback, TaskView,
-};
-use crate::article::lesson::illustration;
-use crate::lesson::{Block, Figure, Item, Part};
-use crate::text::{Arg, Met, say};
 use crate::ui::hooks::remote::print_lesson;
 use crate::ui::platform::document::site_catalogue;
 use crate::ui::platform::dom;
 use crate::ui::store::{Dispatch, send, use_dispatch, use_language};
+use app::article::lesson::illustration;
+use app::{
+    AppState, Author, DuelAnswer, Jump, LessonPage, Navigation, OptionOrder, Page, Playback, TaskView,
+};
 use author::author_bar;
+use lesson::{Block, Figure, Item, Part};
 use task::Standing;
+use text::{Arg, Met, say};
 use yew::prelude::*;
 
 #[derive(Clone, Properties)]

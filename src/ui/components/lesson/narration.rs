@@ -3,17 +3,16 @@
 use super::author::author_bar;
 use super::quiz;
 use super::task::{self, Standing};
-use crate::app::{AppState, Navigation, Playback, is_enabled};
-use crate::lesson::Item;
-use crate::scene;
-use crate::share::OWN;
-use crate::text::{Met, say};
 use crate::ui::components::common::node_names::with_node_names;
 use crate::ui::components::common::prose;
 use crate::ui::components::common::words::{button, lang_attr, localized, localized_attr, nothing};
 use crate::ui::hooks::reveal::use_reveal;
 use crate::ui::platform::dom;
 use crate::ui::store::{StateProps, send, use_dispatch};
+use app::{AppState, Navigation, Playback, is_enabled};
+use lesson::Item;
+use lesson::share::OWN;
+use text::{Met, say};
 use yew::prelude::*;
 
 #[component]
@@ -116,10 +115,8 @@ fn caption_width(state: &AppState) -> f32 {
 /// Renders the run's costs so far, in lessons that request them. A presenter can request them anywhere.
 pub fn counters(state: &AppState) -> Html {
     let is_presented = state.presentation.is_seen();
-    let is_usual = state
-        .page
-        .lesson()
-        .is_some_and(|page| page.played.lesson.beside() == Some(crate::lesson::Beside::Costs));
+    let is_usual =
+        state.page.lesson().is_some_and(|page| page.played.lesson.beside() == Some(lesson::Beside::Costs));
     let is_wanted = is_usual != (is_presented && state.layout().shows_costs);
     let costs = state
         .view()

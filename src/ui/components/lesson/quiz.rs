@@ -1,15 +1,15 @@
 //! Lesson questions and generated questions, answered by pointer, key or show of hands, and their explanations.
 
-use crate::app::{Bar, Feedback, Guess, LessonPage, OptionOrder, Quiz, Simulation};
-use crate::lesson::{Exercise, Question};
-use crate::picture::decimal;
-use crate::scene::invitation;
-use crate::text::{Met, say};
 use crate::ui::components::common::icons::icon;
 use crate::ui::components::common::prose;
 use crate::ui::components::common::words::{icon_button, leaf, localized, localized_attr};
 use crate::ui::pages::glossary::marked;
 use crate::ui::store::{Dispatch, send};
+use app::{Bar, Feedback, Guess, LessonPage, OptionOrder, Quiz, Simulation};
+use lesson::{Exercise, Question};
+use scene::invitation;
+use scene::picture::decimal;
+use text::{Met, say};
 use yew::prelude::*;
 
 /// The display state of a question.
@@ -118,7 +118,7 @@ pub fn of_guess(dispatch: &Dispatch, guess: &Guess, met: &Met, bars: Vec<Bar>) -
         let consequence = html! { <>{ marked(missed, met) }{ watch.unwrap_or_default() }</> };
         paragraphs(guess.feedback(), consequence, marked(&asked.why, met))
     };
-    let answer = |(choice, answer): (usize, &crate::scene::PredictedAnswer)| {
+    let answer = |(choice, answer): (usize, &scene::PredictedAnswer)| {
         (Html::from(answer.words.clone()), send(dispatch, Simulation::Choose(choice + 1)))
     };
     html! {

@@ -1,16 +1,16 @@
 //! A lesson's task, and the student's score at the end of a lesson.
 
-use crate::app::{
-    AppState, CourseAction, LessonPage, Playback, Score, Section, TaskAction, TaskStatus, TaskView,
-    describe_restrictions, task_feedback,
-};
-use crate::lesson::Task;
-use crate::protocol::saturating_u32;
-use crate::text::{Met, say};
 use crate::ui::components::common::icons::icon;
 use crate::ui::components::common::prose;
 use crate::ui::components::common::words::{button, leaf, localized, localized_attr};
 use crate::ui::store::{Dispatch, send};
+use app::{
+    AppState, CourseAction, LessonPage, Playback, Score, Section, TaskAction, TaskStatus, TaskView,
+    describe_restrictions, task_feedback,
+};
+use lesson::Task;
+use protocol::saturating_u32;
+use text::{Met, say};
 use yew::prelude::*;
 
 /// Renders the task at the current stop, if there is one.

@@ -1,10 +1,10 @@
 //! The panel of the challenge in progress: its goal, its rules and its result.
 
-use crate::app::{CHALLENGES, ChallengeOutcome, ChallengeView, CheckAction, Route, Section, StartKind};
 use crate::ui::components::common::icons::icon;
 use crate::ui::components::common::slow_check::SlowCheckNotice;
 use crate::ui::components::common::words::{button, leaf, localized};
 use crate::ui::store::{Dispatch, send};
+use app::{CHALLENGES, ChallengeOutcome, ChallengeView, CheckAction, Route, Section, StartKind};
 use yew::prelude::*;
 
 pub fn challenge_panel(

@@ -1,19 +1,19 @@
 //! The model checker's panel: goals, bounds and results.
 
 use super::challenge::challenge_panel;
-use crate::app::lecture::LectureAction;
-use crate::app::{
-    CheckAction, Checker, FindingView, Progress, Request, Section, Session, StartKind, goals, loopless,
-    preset_words, unsplit,
-};
-use crate::check::{Bounds, Experiment, Goal, Preset};
-use crate::protocol::Setup;
-use crate::text::say;
-use crate::tools::SearchState;
 use crate::ui::components::common::icons::icon;
 use crate::ui::components::common::slow_check::SlowCheckNotice;
 use crate::ui::components::common::words::{button, leaf, localized, nothing};
 use crate::ui::store::{Dispatch, send, use_dispatch, use_language};
+use app::lecture::LectureAction;
+use app::{
+    CheckAction, Checker, FindingView, Progress, Request, Section, Session, StartKind, goals, loopless,
+    preset_words, unsplit,
+};
+use check::{Bounds, Experiment, Goal, Preset};
+use protocol::Setup;
+use text::say;
+use tools::SearchState;
 use web_sys::{HtmlInputElement, HtmlSelectElement};
 use yew::prelude::*;
 

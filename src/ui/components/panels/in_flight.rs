@@ -1,12 +1,12 @@
 //! Lists local steps, messages in flight and timers, with their actions.
 
-use crate::app::ViewChange;
-use crate::scene::{self, Marks, MessageRow, Target, View};
-use crate::text::say;
 use crate::ui::components::common::icons::icon;
 use crate::ui::components::common::moves::Move;
 use crate::ui::components::common::words::{flag, leaf, localized, localized_attr, swatch};
 use crate::ui::store::{Dispatch, send, target_attribute};
+use app::ViewChange;
+use scene::{Marks, MessageRow, Target, View};
+use text::say;
 use yew::prelude::*;
 
 /// Renders the In flight region with its selection and highlight.

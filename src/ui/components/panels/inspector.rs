@@ -1,18 +1,18 @@
 //! The inspector, which explains the selected node, link or message, or else the last step.
 
 use super::links::{Links, link_list};
-use crate::app::Simulation;
-use crate::protocol::synod::Config;
-use crate::protocol::{Act, NodeId, Role, Value};
-use crate::scene::{self, MessagePanel, Target, View};
-use crate::sim::Event;
-use crate::text::Met;
 use crate::ui::components::common::icons::icon;
 use crate::ui::components::common::moves::use_restrictions;
 use crate::ui::components::common::words::{flag, leaf, localized, localized_attr};
 use crate::ui::components::node_view::see_as_button;
 use crate::ui::pages::glossary::marked;
 use crate::ui::store::{Dispatch, OpenRunProps, target_attribute, use_dispatch, use_language};
+use app::Simulation;
+use protocol::synod::Config;
+use protocol::{Act, NodeId, Role, Value};
+use scene::{MessagePanel, Target, View};
+use sim::Event;
+use text::{Met, Vocabulary};
 use web_sys::HtmlInputElement;
 use yew::prelude::*;
 

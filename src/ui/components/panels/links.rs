@@ -1,12 +1,12 @@
 //! The inspector's controls for cutting links and partitioning the network.
 
-use crate::protocol::{Map, NodeId, NodeSet, Role};
-use crate::scene::{View, event_words};
-use crate::sim::Event;
-use crate::text::say;
 use crate::ui::components::common::moves::Move;
 use crate::ui::components::common::words::{leaf, localized};
 use crate::ui::store::use_language;
+use protocol::{Map, NodeId, NodeSet, Role};
+use scene::{View, event_words};
+use sim::Event;
+use text::say;
 use yew::prelude::*;
 
 /// The links and nodes of a cluster.

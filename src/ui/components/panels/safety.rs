@@ -1,14 +1,14 @@
 //! The safety panel: each property's verdict, the chosen values and the quorum intersections.
 
-use crate::app::LayoutChange;
-use crate::scene::causes::Why;
-use crate::scene::{self, Safety};
-use crate::text::{Met, say};
 use crate::ui::components::common::icons::icon;
 use crate::ui::components::common::words::{flag, leaf, localized, localized_attr};
 use crate::ui::components::stage::chips::{knowers, possible};
 use crate::ui::pages::glossary::marked;
 use crate::ui::store::{OpenRun, OpenRunProps, send, use_dispatch};
+use app::LayoutChange;
+use scene::Safety;
+use scene::causes::Why;
+use text::{Met, say};
 use yew::prelude::*;
 
 /// The Safety region, with the run's costs if the protocol counts them.

@@ -1,16 +1,16 @@
 //! The cluster settings. A valid change replays the run at once, and undo brings back the previous one.
 
-use crate::app::{ApartDraft, Draft, SERVERS, Simulation, WordsDraft, warnings_of};
-use crate::check::{QuorumPair, quorum_pairs};
-use crate::protocol::Setup;
-use crate::protocol::synod::{Config, Setting, SettingKind};
-use crate::scene::rule_name;
-use crate::text::{Arg, say};
 use crate::ui::components::common::words::{flag, leaf, localized};
 use crate::ui::platform::dom;
 use crate::ui::store::{use_dispatch, use_language};
+use app::{ApartDraft, Draft, SERVERS, Simulation, WordsDraft, warnings_of};
+use check::{QuorumPair, quorum_pairs};
+use protocol::Setup;
+use protocol::synod::{Config, Setting, SettingKind};
+use scene::rule_name;
 use std::ops::RangeInclusive;
 use std::rc::Rc;
+use text::{Arg, Vocabulary, say};
 use wasm_bindgen::JsCast;
 use web_sys::{HtmlInputElement, HtmlSelectElement};
 use yew::prelude::*;
@@ -53,7 +53,7 @@ pub fn ClusterForm(props: &ClusterProps) -> Html {
     };
     let onsubmit = |event: SubmitEvent| event.prevent_default();
     let choose = draft.reform(|key: String| {
-        let duel = crate::app::new_cluster();
+        let duel = app::new_cluster();
         if key == duel.key() { Draft::of(&duel) } else { Draft::usual(&key) }
     });
     html! {
@@ -178,7 +178,7 @@ fn key_value_fields(draft: &Callback<Draft>, form: &WordsDraft) -> Html {
                 { number(&format!("role-{key}"), &members.len().to_string(), 2..=Config::ACCEPTORS_MAX, &resize) }
                 for (index, member) in members.iter().enumerate() {
                     <label class="field" data-owner={index.to_string()}>
-                        { say(label_key, &[("name", Arg::Text(crate::text::node_label(&member.name)))]) }
+                        { say(label_key, &[("name", Arg::Text(text::node_label(&member.name)))]) }
                         { text(member.wants.as_ref().map_or("", |value| value.as_str()), &hint(key), change(draft, form, move |form, value| {
                             Draft::Words(form.with_condition(key, index, &value))
                         })) }
@@ -284,7 +284,7 @@ const CHOICES: [Setting; 6] = [
 
 fn proposer(draft: &Callback<Draft>, apart: &ApartDraft, setup: &Setup, index: usize) -> Html {
     let present = setup.apart().and_then(|config| config.proposers.get(index)).cloned();
-    let name = crate::text::node_label(&present.unwrap_or_else(|| Config::usual_proposer(index)).name);
+    let name = text::node_label(&present.unwrap_or_else(|| Config::usual_proposer(index)).name);
     let (wants, first) = &apart.proposers[index];
     let change = |set: fn(&mut (String, String), String)| {
         change(draft, apart, move |apart, value| {

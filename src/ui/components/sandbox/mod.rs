@@ -9,16 +9,16 @@ use super::common::words::{
     button, folded_list, icon_button, lang_attr, leaf, localized, localized_attr, nothing,
 };
 use super::panels::check::check_panel;
-use crate::app::{AppState, DuelAnswer, LayoutChange, Navigation, Page, Playback, PlayedLesson, Sandbox};
-use crate::lesson::Item;
-use crate::protocol::Setup;
-use crate::text::{Met, Terms, say};
 use crate::ui::platform::document::site_catalogue;
 use crate::ui::platform::dom;
 use crate::ui::store::{Dispatch, StateProps, send, use_dispatch};
+use app::{AppState, DuelAnswer, LayoutChange, Navigation, Page, Playback, PlayedLesson, Sandbox};
 use cluster::ClusterForm;
+use lesson::Item;
+use protocol::Setup;
 use schedule::ScheduleForm;
 use std::rc::Rc;
+use text::{Met, Terms, say};
 use yew::prelude::*;
 
 /// The side panel of the sandbox.

@@ -1,11 +1,11 @@
 //! The scheduler settings, such as in-order delivery, a random seed or the duel.
 
-use crate::app::Playback;
-use crate::sim::{Latency, RandomSchedule, Schedule};
-use crate::text::Label as _;
-use crate::text::say;
 use crate::ui::components::common::words::{button, leaf, localized};
 use crate::ui::store::{Dispatch, use_dispatch, use_language};
+use app::Playback;
+use sim::{Latency, RandomSchedule, Schedule};
+use text::Label as _;
+use text::say;
 use wasm_bindgen::JsCast;
 use web_sys::{HtmlInputElement, HtmlSelectElement};
 use yew::prelude::*;

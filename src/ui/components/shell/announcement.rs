@@ -3,8 +3,8 @@
 //! It announces only the new parts of `app::Announcement`, once per step. Anything that a step or a key reveals belongs
 //! in that announcement, rather than in another live region.
 
-use crate::app::Announcement;
 use crate::ui::store::use_language;
+use app::Announcement;
 use yew::prelude::*;
 
 #[derive(PartialEq, Properties)]

@@ -1,12 +1,6 @@
 //! The page header: the brand, the current location, a few actions and the menu.
 
 use super::menu::{self, MenuItem};
-use crate::app::lecture::LectureRoute;
-use crate::app::{
-    AppState, CheckAction, DialogKind, LayoutChange, Page, PresentationAction, Request, Route, Section,
-    Simulation, StartKind, ViewChange, WhatIfAction, new_sandbox,
-};
-use crate::text::say;
 use crate::ui::components::common::icons::{icon, logo};
 use crate::ui::components::common::words::{button, flag, leaf, localized, localized_attr};
 use crate::ui::hooks::focus::skip_links;
@@ -14,6 +8,12 @@ use crate::ui::hooks::reveal::send_and_reveal;
 use crate::ui::pages::lectures::slide_controls;
 use crate::ui::store::{Dispatch, send, use_dispatch, use_language};
 use crate::ui::titles::{page_key, site_name, trail};
+use app::lecture::LectureRoute;
+use app::{
+    AppState, CheckAction, DialogKind, LayoutChange, Page, PresentationAction, Request, Route, Section,
+    Simulation, StartKind, ViewChange, WhatIfAction, new_sandbox,
+};
+use text::say;
 use yew::prelude::*;
 
 /// The three places of the top bar.

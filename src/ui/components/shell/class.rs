@@ -1,9 +1,5 @@
 //! The room code and the state of the vote: in a panel beside a slide, and in a bar on other pages.
 
-use crate::app::{
-    AppState, Class, ClassAction, ClassPanel, ClassWarning, Playback, PresentationAction, Room,
-};
-use crate::share::Qr;
 use crate::ui::components::common::icons::icon;
 use crate::ui::components::common::qr::qr_html;
 use crate::ui::components::common::words::{button, flag, icon_button, leaf, localized, localized_attr};
@@ -11,6 +7,8 @@ use crate::ui::platform::dom;
 use crate::ui::platform::files::download;
 use crate::ui::platform::system::random_key;
 use crate::ui::store::{Dispatch, send};
+use app::{AppState, Class, ClassAction, ClassPanel, ClassWarning, Playback, PresentationAction, Room};
+use lesson::share::Qr;
 use std::rc::Rc;
 use yew::prelude::*;
 

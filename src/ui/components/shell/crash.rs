@@ -1,11 +1,11 @@
 //! Prepares for a panic or a trap, after which the page cannot continue. `static/crash.js` then offers a reload.
 
-use crate::app::AppState;
-use crate::text::say;
 use crate::ui::platform::{dom, url, window, windows};
 use crate::ui::store::Store;
+use app::AppState;
 use std::cell::RefCell;
 use std::rc::Rc;
+use text::say;
 use yew::prelude::*;
 
 thread_local! {

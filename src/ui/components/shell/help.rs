@@ -2,16 +2,16 @@
 
 use super::backup::backup_controls;
 use super::offline::about;
-use crate::app::{PreferenceChange, Progress, Route, Section, Session, ViewChange, commands};
-use crate::protocol::Setup;
-use crate::scene::diagram::key::Mark;
-use crate::text::{Notation, Terms, in_english, say};
 use crate::ui::components::common::dialog::{modal_dialog, use_modal};
 use crate::ui::components::common::words::{button, leaf, localized, swatch};
 use crate::ui::components::diagram::picture;
 use crate::ui::platform::dom;
 use crate::ui::store::{send, use_dispatch, use_language};
+use app::{PreferenceChange, Progress, Route, Section, Session, ViewChange, commands};
+use protocol::Setup;
+use scene::diagram::key::Mark;
 use std::rc::Rc;
+use text::{Notation, Terms, in_english, say};
 use yew::prelude::*;
 
 #[derive(PartialEq, Properties)]

@@ -1,13 +1,13 @@
 //! The header's menu. It is a native popover, so it needs no state.
 
-use crate::app::lecture::{LectureAction, LectureDialog};
-use crate::app::{AppState, DialogKind, LayoutChange, LocaleSource, PreferenceChange, Request, ViewChange};
-use crate::scene::has_routine_steps;
-use crate::text::{Label as _, current_language, languages, say};
 use crate::ui::components::common::icons::icon;
 use crate::ui::components::common::words::{flag, localized, localized_attr};
 use crate::ui::platform::dom;
 use crate::ui::store::{Dispatch, send};
+use app::lecture::{LectureAction, LectureDialog};
+use app::{AppState, DialogKind, LayoutChange, LocaleSource, PreferenceChange, Request, ViewChange};
+use scene::has_routine_steps;
+use text::{Label as _, current_language, languages, say};
 use wasm_bindgen::JsCast;
 use web_sys::{HtmlElement, HtmlSelectElement};
 use yew::prelude::*;

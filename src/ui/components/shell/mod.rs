@@ -5,6 +5,7 @@ pub mod backup;
 pub mod banner;
 pub mod class;
 pub mod crash;
+pub mod downloads;
 pub mod help;
 mod menu;
 pub mod offline;

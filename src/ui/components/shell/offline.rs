@@ -12,9 +12,9 @@
 //! the user. Requesting it in the help dialog, or installing the page, starts it at once. Under `cargo xtask serve`,
 //! the worker removes earlier caches and unregisters itself.
 
-use crate::text::say;
 use crate::ui::components::common::words::{leaf, localized};
 use crate::ui::platform::dom;
+use text::say;
 use yew::prelude::*;
 
 /// Renders the notices for an available or failed update.

@@ -1,11 +1,11 @@
 //! The bar for recoverable errors, and notices.
 
-use crate::app::{AppState, Playback, Problem, Quiz, ViewChange};
 use crate::ui::components::common::icons::icon;
 use crate::ui::components::common::words::{button, leaf, localized, localized_attr};
 use crate::ui::hooks::tools::retry_button;
 use crate::ui::pages::lectures;
 use crate::ui::store::{Dispatch, send};
+use app::{AppState, Playback, Problem, Quiz, ViewChange};
 use yew::prelude::*;
 
 /// Renders the error bar below the banner. It is always present, so that screen readers announce changes to it.

@@ -1,18 +1,18 @@
 //! The card with the complete rules of Paxos, or of the open run's protocol if it has its own, in the course's terms.
 //! The rules of Paxos also have a page, which prints on one sheet.
 
-use crate::app::{Route, Section};
-use crate::article::rules::rule_card;
-use crate::protocol::Setup;
-use crate::scene::protocols::{PAXOS_RULES, depiction};
-use crate::text::say;
 use crate::ui::components::common::dialog::{modal_dialog, use_modal};
 use crate::ui::components::common::prose;
 use crate::ui::components::common::words::{button, leaf, localized};
 use crate::ui::pages::section::link;
 use crate::ui::platform::window;
 use crate::ui::store::{use_dispatch, use_language};
+use app::article::rules::rule_card;
+use app::{Route, Section};
+use protocol::Setup;
+use scene::protocols::{PAXOS_RULES, depiction};
 use std::rc::Rc;
+use text::{Vocabulary, say};
 use yew::prelude::*;
 
 #[derive(PartialEq, Properties)]

@@ -1,13 +1,7 @@
 //! The share dialog: a link with its QR code, run files, pictures and traces.
 
+use super::downloads::DownloadNotice;
 use super::problem::problem_html;
-use crate::app::lecture::{LectureAction, LectureDialog};
-use crate::app::{AuthorAction, ExportFormat, Problem, Request, Session, ToolsAction, Transfer};
-use crate::picture::{Form, Motif, Theme, Wanted};
-use crate::scene::causes::Why;
-use crate::scene::{GridKind, Stretch};
-use crate::share::{LinkTooLong, Qr};
-use crate::text::say;
 use crate::ui::components::common::dialog::{modal_dialog, use_modal};
 use crate::ui::components::common::qr::qr_html;
 use crate::ui::components::common::words::{button, flag, leaf, localized, localized_attr};
@@ -15,7 +9,14 @@ use crate::ui::platform::dropped::listed;
 use crate::ui::platform::opening::{PictureUse, open_files};
 use crate::ui::platform::{dom, system};
 use crate::ui::store::{Dispatch, send, use_dispatch, use_language};
+use app::lecture::{LectureAction, LectureDialog};
+use app::{AuthorAction, ExportFormat, Problem, Request, Session, ToolsAction, Transfer};
+use lesson::share::{LinkTooLong, Qr};
+use scene::causes::Why;
+use scene::picture::{Form, Motif, Theme, Wanted};
+use scene::{GridKind, Stretch};
 use std::rc::Rc;
+use text::say;
 use wasm_bindgen::JsCast;
 use web_sys::{HtmlInputElement, HtmlSelectElement};
 use yew::prelude::*;
@@ -159,6 +160,7 @@ pub fn ShareDialog(props: &ShareProps) -> Html {
                 </p>
                 <p role="status" class="quiet preparing">{ props.preparing.as_deref().unwrap_or_default() }</p>
                 <div role="alert" class="problem">{ props.problem.as_ref().map(|problem| problem_html(&dispatch, problem)) }</div>
+                <DownloadNotice />
             </section>
         </div>
     };

@@ -1,15 +1,15 @@
 //! The tour's hint, and the outline around the control that it describes.
 
-use crate::app::{AppState, DuelHint, TourStop, ViewChange};
-use crate::scene::Size;
-use crate::text::Label as _;
 use crate::ui::components::common::words::{button, localized, localized_attr};
 use crate::ui::platform::beside::{KeepClear, put_around, put_beside};
 use crate::ui::platform::{dom, window};
 use crate::ui::store::{send, use_dispatch, use_language};
+use app::{AppState, DuelHint, TourStop, ViewChange};
 use gloo_events::EventListener;
 use gloo_timers::callback::Timeout;
+use scene::Size;
 use std::cell::Cell;
+use text::Label as _;
 use web_sys::Element;
 use yew::prelude::*;
 

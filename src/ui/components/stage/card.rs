@@ -2,20 +2,18 @@
 
 use super::piece::pieces;
 use super::{Buttons, rect_style};
-use crate::app::Simulation;
-use crate::picture::number as px;
-use crate::protocol::Act;
-use crate::scene::stage::node::Countdown;
-use crate::scene::stage::tray::PlacedButton;
-use crate::scene::{
-    Card, Dots, Effect, Exposure, Face, Line, Marks, NodeLayout, Severity, Target, ValuePill,
-};
-use crate::sim::Event;
-use crate::text::say;
 use crate::ui::components::common::icons::icon;
 use crate::ui::components::common::moves::use_restrictions;
 use crate::ui::components::common::words::{flag, localized};
 use crate::ui::store::{Dispatch, send, slot_attribute, target_attribute, use_dispatch, use_language};
+use app::Simulation;
+use protocol::Act;
+use scene::picture::number as px;
+use scene::stage::node::Countdown;
+use scene::stage::tray::PlacedButton;
+use scene::{Card, Dots, Effect, Exposure, Face, Line, Marks, NodeLayout, Severity, Target, ValuePill};
+use sim::Event;
+use text::say;
 use yew::prelude::*;
 
 #[derive(PartialEq, Properties)]

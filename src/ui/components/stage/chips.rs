@@ -1,11 +1,11 @@
 //! The chips that summarize a state: the chosen value, a violation, the leaders and the quorum sizes.
 
 use super::card::value_pill;
-use crate::app::LayoutChange;
-use crate::scene::Safety;
-use crate::scene::causes::Why;
 use crate::ui::components::common::words::localized;
 use crate::ui::store::{Dispatch, send, slot_attribute};
+use app::LayoutChange;
+use scene::Safety;
+use scene::causes::Why;
 use yew::prelude::*;
 
 /// A press on the chosen value asks why it is chosen.

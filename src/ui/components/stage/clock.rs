@@ -1,15 +1,15 @@
 //! The stage's clock, and the panel with its settings.
 
-use crate::app::{ClockAction, MeasurementAction, Playback};
-use crate::scene::{FRAME_MS, Flow, Micros};
-use crate::text::{milliseconds, say};
 use crate::ui::components::common::icons::icon;
 use crate::ui::components::common::timing::TimingForm;
 use crate::ui::components::common::words::{button, flag, icon_button, leaf, localized, localized_attr};
 use crate::ui::hooks::reveal::send_and_reveal;
 use crate::ui::store::{OpenRun, Store, send, use_dispatch};
+use app::{ClockAction, MeasurementAction, Playback};
 use gloo_timers::callback::Interval;
+use scene::{FRAME_MS, Flow, Micros};
 use std::rc::Rc;
+use text::{milliseconds, say};
 use yew::prelude::*;
 
 #[derive(PartialEq, Properties)]

@@ -1,16 +1,16 @@
 //! The live duel on the home page.
 
 use super::replay::Replay;
-use crate::app::duel;
-use crate::scene::{self, StepGroup, View};
-use crate::share::{Run, write_link};
-use crate::sim::{Event, History};
-use crate::text::{Terms, say};
 use crate::ui::components::common::node_names::{Cast, with_node_names};
 use crate::ui::components::common::words::{button, localized, localized_attr};
 use crate::ui::platform::dom;
 use crate::ui::store::use_language;
+use app::duel;
+use lesson::share::{Run, write_link};
+use scene::{StepGroup, View};
+use sim::{Event, History};
 use std::rc::Rc;
+use text::{Terms, say};
 use yew::prelude::*;
 
 #[component]

@@ -1,10 +1,10 @@
 //! A node's full state in large type, for the audience of a presentation.
 
-use crate::app::ViewChange;
-use crate::scene::{self, NodeLayout, Size, View};
 use crate::ui::components::common::icons::icon;
 use crate::ui::components::common::words::{flag, icon_button, leaf, localized_attr};
 use crate::ui::store::{Dispatch, send};
+use app::ViewChange;
+use scene::{NodeLayout, Size, View};
 use yew::prelude::*;
 
 /// Renders the state on the side of the stage that does not have the node's card.

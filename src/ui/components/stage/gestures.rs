@@ -2,18 +2,18 @@
 //!
 //! A drag only sets attributes that Yew does not manage, so it renders nothing until it ends.
 
-use crate::app::Simulation;
-use crate::picture::number as px;
-use crate::protocol::NodeSet;
-use crate::scene::{Point, StageLayout, Target, Verb};
-use crate::sim::MsgId;
-use crate::text::say;
 use crate::ui::hooks::keys::target_of;
 use crate::ui::platform::{dom, geometry, window};
+use app::Simulation;
 use gloo_events::{EventListener, EventListenerOptions};
 use gloo_timers::callback::Timeout;
+use protocol::NodeSet;
+use scene::picture::number as px;
+use scene::{Point, StageLayout, Target, Verb};
+use sim::MsgId;
 use std::cell::RefCell;
 use std::rc::Rc;
+use text::say;
 use wasm_bindgen::JsCast;
 use web_sys::Element;
 use yew::prelude::*;

@@ -1,10 +1,10 @@
 //! The layouts of the latest frames. Each follows from the one before it, so that messages move only forwards.
 
-use crate::app::AppState;
-use crate::scene::stage::StageContext;
-use crate::scene::{Flow, Medium, Size, StageLayout, View};
-use crate::sim::History;
 use crate::ui::store::Store;
+use app::AppState;
+use scene::stage::StageContext;
+use scene::{Flow, Medium, Size, StageLayout, View};
+use sim::History;
 use std::rc::Rc;
 
 /// A step needs the frames before and after it twice: while its messages travel, and at rest.
@@ -60,7 +60,7 @@ impl Layouts {
 /// A presented lesson is a slide show, except in a task or once the lecturer leaves its script.
 pub fn has_actions(state: &AppState) -> bool {
     let is_slide =
-        state.page.shown_lesson().is_some_and(crate::app::LessonPage::is_on_path) && state.task().is_none();
+        state.page.shown_lesson().is_some_and(app::LessonPage::is_on_path) && state.task().is_none();
     !(state.presentation.is_seen() && is_slide) || state.is_blind()
 }
 

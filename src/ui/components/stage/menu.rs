@@ -1,9 +1,5 @@
 //! The menu of the selected node, link or label.
 
-use crate::app::{LayoutChange, Simulation, ViewChange};
-use crate::scene::causes::Why;
-use crate::scene::{self, StageLayout, Target, Verb};
-use crate::text::say;
 use crate::ui::components::common::offers::{buttons_for, menu};
 use crate::ui::components::common::words::{button, localized, nothing};
 use crate::ui::components::node_view::see_as_button;
@@ -11,7 +7,11 @@ use crate::ui::hooks::reveal::send_and_focus;
 use crate::ui::platform::beside::{outer_size, put_at};
 use crate::ui::platform::dom;
 use crate::ui::store::{OpenRun, parse_messages, send, target_attribute, use_dispatch};
+use app::{LayoutChange, Simulation, ViewChange};
+use scene::causes::Why;
+use scene::{StageLayout, Target, Verb};
 use std::rc::Rc;
+use text::say;
 use yew::prelude::*;
 
 #[derive(PartialEq, Properties)]

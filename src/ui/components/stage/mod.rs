@@ -21,9 +21,9 @@ pub mod token;
 pub mod wires;
 
 use super::common::words::localized_attr;
-use crate::picture::number as px;
-use crate::scene::{Marks, NodeLayout, Rect, Safety, StageLayout, Target, Token, TokenState};
 use card::NodeCard;
+use scene::picture::number as px;
+use scene::{Marks, NodeLayout, Rect, Safety, StageLayout, Target, Token, TokenState};
 use token::{MessageToken, Movement};
 use wires::{ribbons, wires};
 use yew::prelude::*;

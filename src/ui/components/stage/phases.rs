@@ -1,9 +1,9 @@
 //! The four phases of single-decree Paxos, with that of the last step marked.
 
-use crate::app::AppState;
-use crate::scene::{BallotPhase, step_phase};
 use crate::ui::components::common::words::{leaf, localized_attr};
 use crate::ui::store::slot_attribute;
+use app::AppState;
+use scene::{BallotPhase, step_phase};
 use yew::prelude::*;
 
 pub fn phases(state: &AppState) -> Option<Html> {

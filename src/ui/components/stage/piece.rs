@@ -1,9 +1,9 @@
 //! The pieces of the stage, such as bars, discs and seats.
 
-use crate::picture::number as px;
-use crate::scene::{Cue, Piece, PieceKind, Tint};
 use crate::ui::components::common::icons::icon;
 use crate::ui::store::slot_attribute;
+use scene::picture::number as px;
+use scene::{Cue, Piece, PieceKind, Tint};
 use yew::prelude::*;
 
 /// Renders pieces in the stage's coordinates. A card's description says the same in words.

@@ -1,10 +1,10 @@
 //! The presenter's spotlight and pen.
 
-use crate::app::{AppState, Pointer};
-use crate::picture::number as px;
-use crate::scene::Rect;
 use crate::ui::platform::{dom, geometry, window};
+use app::{AppState, Pointer};
 use gloo_events::{EventListener, EventListenerOptions, EventListenerPhase};
+use scene::Rect;
+use scene::picture::number as px;
 use std::fmt::Display;
 use wasm_bindgen::JsCast;
 use yew::prelude::*;

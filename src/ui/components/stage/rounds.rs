@@ -3,17 +3,17 @@
 //! Every button is always in its place. A button with nothing to do is only marked
 //! as disabled, so that it keeps the keyboard's focus.
 
-use crate::app::{MessageAction, Request, Simulation, ViewChange};
-use crate::protocol::saturating_u32;
-use crate::scene::RoundRow;
-use crate::scene::stage::fit::SHORT_LENGTH;
-use crate::scene::typesetting::{Font, ShortForms};
-use crate::sim::{Event, MsgId};
-use crate::text::say;
 use crate::ui::components::common::icons::icon;
 use crate::ui::components::common::moves::use_restrictions;
 use crate::ui::components::common::words::{flag, leaf, localized, localized_attr};
 use crate::ui::store::{Dispatch, Store, send, slot_attribute, use_dispatch, use_language};
+use app::{MessageAction, Request, Simulation, ViewChange};
+use protocol::saturating_u32;
+use scene::RoundRow;
+use scene::stage::fit::SHORT_LENGTH;
+use scene::typesetting::{Font, ShortForms};
+use sim::{Event, MsgId};
+use text::say;
 use yew::prelude::*;
 
 #[derive(PartialEq, Properties)]

@@ -2,13 +2,13 @@
 //! prefer text. Every element has an explicit ARIA role, because some browsers drop table semantics in the phone
 //! layout.
 
-use crate::app::ViewChange;
-use crate::protocol::saturating_u32;
-use crate::scene::{Marks, MessageLine, NodeGroup, NodeLine, Offer, Table, Target};
-use crate::text::say;
 use crate::ui::components::common::moves::Move;
 use crate::ui::components::common::words::{flag, leaf, localized, localized_attr, swatch};
 use crate::ui::store::{Dispatch, send, target_attribute};
+use app::ViewChange;
+use protocol::saturating_u32;
+use scene::{Marks, MessageLine, NodeGroup, NodeLine, Offer, Table, Target};
+use text::say;
 use yew::prelude::*;
 
 /// Renders the Network region as tables.

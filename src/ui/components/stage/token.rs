@@ -1,11 +1,11 @@
 //! A message on the stage.
 
 use super::card::value_pill;
-use crate::picture::number as px;
-use crate::scene::{Marks, PhaseKind, Target, Token, TokenState};
 use crate::ui::components::common::icons::icon;
 use crate::ui::components::common::words::flag;
 use crate::ui::store::{messages_attribute, slot_attribute, target_attribute};
+use scene::picture::number as px;
+use scene::{Marks, PhaseKind, Target, Token, TokenState};
 use yew::prelude::*;
 
 /// A token's animation. It is set together with the token's positions, or else it could start with the last step's.

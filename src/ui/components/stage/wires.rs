@@ -2,10 +2,10 @@
 
 use super::piece::tint_attributes;
 use super::token::motion_classes;
-use crate::picture::number as px;
-use crate::scene::{Curve, Marks, Point, StageLayout, Target, TokenState};
 use crate::ui::components::common::words::{flag, localized};
 use crate::ui::store::{slot_attribute, target_attribute};
+use scene::picture::number as px;
+use scene::{Curve, Marks, Point, StageLayout, Target, TokenState};
 use yew::prelude::*;
 
 /// Renders the links and the message arrows. Links can be clicked, and keyboard users reach them through the inspector.

@@ -1,11 +1,11 @@
 //! The menu of goals that playback can run to.
 
-use crate::app::{Goal, Playback};
-use crate::protocol::Setup;
-use crate::text::{Terms, say};
 use crate::ui::components::common::icons::icon;
 use crate::ui::components::common::words::{localized, localized_attr};
 use crate::ui::store::{Dispatch, send};
+use app::{Goal, Playback};
+use protocol::Setup;
+use text::{Terms, say};
 use wasm_bindgen::JsCast;
 use web_sys::{Element, HtmlElement, HtmlInputElement};
 use yew::prelude::*;

@@ -1,10 +1,10 @@
 //! The bar above the sandbox of *Break it yourself*.
 
-use crate::app::Navigation;
-use crate::app::construction::{AttemptView, ConstructionAction};
 use crate::ui::components::common::words::{button, localized, localized_attr};
 use crate::ui::platform::dom;
 use crate::ui::store::{send, use_dispatch};
+use app::Navigation;
+use app::construction::{AttemptView, ConstructionAction};
 use yew::prelude::*;
 
 #[derive(PartialEq, Properties)]

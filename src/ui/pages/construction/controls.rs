@@ -1,11 +1,11 @@
 //! The buttons below a beat.
 
-use crate::app::construction::{BeatView, ConstructionAction, StageView};
-use crate::app::{AppState, Jump, LayoutChange, LearnPart, Playback, Route, Section};
-use crate::protocol::saturating_u32;
-use crate::text::say;
 use crate::ui::components::common::words::{button, flag, leaf, localized, localized_attr};
 use crate::ui::store::{Dispatch, send};
+use app::construction::{BeatView, ConstructionAction, StageView};
+use app::{AppState, Jump, LayoutChange, LearnPart, Playback, Route, Section};
+use protocol::saturating_u32;
+use text::say;
 use yew::prelude::*;
 
 pub fn footer(dispatch: &Dispatch, state: &AppState, view: &BeatView, current: &StageView) -> Html {

@@ -4,12 +4,6 @@ pub mod attempt;
 mod controls;
 
 use super::presentation::{blank_screen, toolbar};
-use crate::app::construction::{ChoiceView, StageView, Status};
-use crate::app::{LayoutChange, PresenterReport, Simulation};
-use crate::article::beat::{protocol, recap};
-use crate::lesson::construction::Picture;
-use crate::scene::what_if::Past;
-use crate::text::Met;
 use crate::ui::components::common::icons::icon;
 use crate::ui::components::common::prose;
 use crate::ui::components::common::words::{flag, leaf, localized, localized_attr, nothing};
@@ -22,7 +16,13 @@ use crate::ui::hooks::pointer::use_pointer_activity;
 use crate::ui::pages::glossary::marked;
 use crate::ui::platform::dom;
 use crate::ui::store::{Dispatch, StateProps, send, use_dispatch};
+use app::article::beat::{protocol, recap};
+use app::construction::{ChoiceView, StageView, Status};
+use app::{LayoutChange, PresenterReport, Simulation};
+use lesson::construction::Picture;
+use scene::what_if::Past;
 use std::cmp::Ordering;
+use text::Met;
 use yew::prelude::*;
 
 #[component]

@@ -2,16 +2,6 @@
 
 use super::item_form::select;
 use super::{action, link, list, pictures, rows};
-use crate::app::AppState;
-use crate::app::lecture::item::Venue;
-use crate::app::lecture::played::PlayedLecture;
-use crate::app::lecture::{
-    Bookmark, Clip, LectureAction, LectureDialog, LectureEdit, LectureKey, LectureRoute, NewItem, Printout,
-};
-use crate::lesson::lecture::Lecture;
-use crate::lesson::pictures::names;
-use crate::lesson::{Entry, decks};
-use crate::text::say;
 use crate::ui::components::common::dialog::{modal_dialog, use_modal};
 use crate::ui::components::common::prose;
 use crate::ui::components::common::words::{button, leaf, localized, localized_attr, nothing};
@@ -19,6 +9,16 @@ use crate::ui::components::shell::share::link_field;
 use crate::ui::hooks::remote::print_lesson;
 use crate::ui::platform::{dom, url};
 use crate::ui::store::{Dispatch, StateProps, send, use_dispatch};
+use app::AppState;
+use app::lecture::item::Venue;
+use app::lecture::played::PlayedLecture;
+use app::lecture::{
+    Bookmark, Clip, LectureAction, LectureDialog, LectureEdit, LectureKey, LectureRoute, NewItem, Printout,
+};
+use lesson::lecture::Lecture;
+use lesson::pictures::names;
+use lesson::{Entry, decks};
+use text::say;
 use web_sys::HtmlInputElement;
 use yew::prelude::*;
 
@@ -153,7 +153,7 @@ fn lessons(dispatch: &Dispatch, state: &AppState, query: &UseStateHandle<String>
         catalogue.lessons().collect()
     } else {
         let named = catalogue.find(&query.trim().to_lowercase().replace(' ', "-")).filter(|it| !it.is_start);
-        let others = catalogue.search_lessons(query).into_iter().filter(|entry| Some(*entry) != named);
+        let others = app::search_lessons(catalogue, query).into_iter().filter(|entry| Some(*entry) != named);
         named.into_iter().chain(others).collect()
     };
     let insert = |entry: &Entry| LectureEdit::Insert(NewItem::Lesson(entry.slug));

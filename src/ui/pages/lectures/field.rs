@@ -1,9 +1,9 @@
 //! A text field that saves every keystroke.
 
-use crate::app::lecture::{Field, LectureEdit};
 use crate::ui::components::common::words::leaf;
 use crate::ui::platform::window;
 use crate::ui::store::use_dispatch;
+use app::lecture::{Field, LectureEdit};
 use js_sys::Reflect;
 use web_sys::Element;
 use yew::prelude::*;

@@ -2,16 +2,16 @@
 
 use super::action;
 use super::field::text_field;
-use crate::app::lecture::item::{Material, PlayedItem, Venue};
-use crate::app::lecture::played::PlayedLecture;
-use crate::app::lecture::reference::Cited;
-use crate::app::lecture::{Field, ItemView, LectureEdit, Pace};
-use crate::lesson::lecture::{LectureItem, OwnChoice, OwnQuestion, Wording};
-use crate::text::say;
 use crate::ui::components::common::words::{leaf, localized};
 use crate::ui::store::{Dispatch, send};
+use app::lecture::item::{Material, PlayedItem, Venue};
+use app::lecture::played::PlayedLecture;
+use app::lecture::reference::Cited;
+use app::lecture::{Field, ItemView, LectureEdit, Pace};
+use lesson::lecture::{LectureItem, OwnChoice, OwnQuestion, Wording};
 use std::ops::RangeInclusive;
 use strum::VariantArray as _;
+use text::say;
 use web_sys::HtmlSelectElement;
 use yew::prelude::*;
 

@@ -1,15 +1,15 @@
 //! The lectures of the site's course, ours and the user's own.
 
 use super::{action, link, unavailable};
-use crate::app::Section;
-use crate::app::lecture::{Bookmark, LectureAction, LectureKey, LectureRoute, Lectures, READY_LECTURES};
-use crate::lesson::lecture::Lecture;
-use crate::lesson::{Catalogue, decks};
-use crate::text::say;
 use crate::ui::components::common::words::{button, leaf, localized};
 use crate::ui::components::shell::backup::backup_controls;
 use crate::ui::components::shell::share::open_file;
 use crate::ui::store::{Dispatch, send};
+use app::Section;
+use app::lecture::{Bookmark, LectureAction, LectureKey, LectureRoute, Lectures, READY_LECTURES};
+use lesson::lecture::Lecture;
+use lesson::{Catalogue, decks};
+use text::say;
 use yew::prelude::*;
 
 pub fn page(dispatch: &Dispatch, lectures: &Lectures, catalogue: Catalogue) -> Html {

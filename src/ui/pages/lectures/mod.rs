@@ -8,16 +8,16 @@ mod outline;
 mod pictures;
 mod rows;
 
-use crate::app::lecture::sources::Unavailable;
-use crate::app::lecture::{Direction, LectureAction, LectureDialog, LectureRoute, Offer};
-use crate::app::{Playback, Request};
-use crate::article::slides::printed_lecture;
-use crate::text::say;
 use crate::ui::components::common::icons::icon;
 use crate::ui::components::common::prose;
 use crate::ui::components::common::words::{button, icon_button, leaf, localized, localized_attr};
 use crate::ui::store::{Dispatch, StateProps, Store, send};
+use app::article::slides::printed_lecture;
+use app::lecture::sources::Unavailable;
+use app::lecture::{Direction, LectureAction, LectureDialog, LectureRoute, Offer};
+use app::{Playback, Request};
 use std::rc::Rc;
+use text::say;
 use yew::prelude::*;
 
 pub fn page(dispatch: &Dispatch, state: &Store, route: &LectureRoute) -> Html {

@@ -1,13 +1,6 @@
 //! A lecture's outline. For a lecture in this browser, it is also the editor.
 
 use super::{action, item_form, link, pictures, rows};
-use crate::app::lecture::item::describe;
-use crate::app::lecture::played::PlayedLecture;
-use crate::app::lecture::{Field, LectureAction, LectureDialog, LectureEdit, LectureKey, NewItem};
-use crate::app::{AppState, Playback, Request};
-use crate::lesson::lecture::SourceLine;
-use crate::lesson::{Item, warnings};
-use crate::text::{Met, say};
 use crate::ui::components::common::icons::icon;
 use crate::ui::components::common::prose;
 use crate::ui::components::common::source_editor::{SourceEditor, Syntax};
@@ -17,7 +10,14 @@ use crate::ui::components::common::words::{
 };
 use crate::ui::platform::dom;
 use crate::ui::store::{Dispatch, StateProps, send, use_dispatch};
+use app::lecture::item::describe;
+use app::lecture::played::PlayedLecture;
+use app::lecture::{Field, LectureAction, LectureDialog, LectureEdit, LectureKey, NewItem};
+use app::{AppState, Playback, Request};
+use lesson::lecture::SourceLine;
+use lesson::{Item, warnings};
 use std::rc::Rc;
+use text::{Met, say};
 use yew::prelude::*;
 
 /// More would crowd out the items.
@@ -80,7 +80,7 @@ fn head(dispatch: &Dispatch, state: &AppState, lecture: &PlayedLecture) -> Html 
     let dialog = |label, dialog| action(dispatch, "line", label, LectureAction::Toggle(dialog).into());
     let mut status = lecture.length();
     let first = if let LectureKey::Saved(_) = lecture.key {
-        if !state.refused_work().contains(&crate::app::Work::Lectures) {
+        if !state.refused_work().contains(&app::Work::Lectures) {
             status.extend([" · ", &say("lecture-saved", &[])]);
         }
         icon_button(

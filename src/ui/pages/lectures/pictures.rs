@@ -1,16 +1,16 @@
 //! A lecture's pictures in its outline: adding them, describing them, and reporting those that are missing.
 
 use super::field::text_field;
-use crate::app::lecture::Field;
-use crate::app::lecture::played::PlayedLecture;
-use crate::lesson::pictures::{Mention, media_type, mentions};
-use crate::text::say;
 use crate::ui::components::common::icons::icon;
 use crate::ui::components::common::stored_picture::{StoredPicture, look_up};
 use crate::ui::components::common::words::localized;
 use crate::ui::components::shell::share::open_file;
 use crate::ui::platform::pictures::Lookup;
 use crate::ui::store::Dispatch;
+use app::lecture::Field;
+use app::lecture::played::PlayedLecture;
+use lesson::pictures::{Mention, media_type, mentions};
+use text::say;
 use yew::prelude::*;
 
 fn of_item(lecture: &PlayedLecture, item: usize) -> Vec<Mention> {
@@ -55,7 +55,7 @@ pub fn thumbnail(lecture: &PlayedLecture, item: usize) -> Option<Html> {
 
 /// Says what an item's pictures still need. The command has already checked those of a course.
 pub fn fault(lecture: &PlayedLecture, item: usize) -> Option<String> {
-    if matches!(lecture.key, crate::app::lecture::LectureKey::Named(_)) {
+    if matches!(lecture.key, app::lecture::LectureKey::Named(_)) {
         return None;
     }
     if of_item(lecture, item).iter().any(|picture| look_up(&picture.address) == Lookup::Missing) {

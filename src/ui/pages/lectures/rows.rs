@@ -1,16 +1,16 @@
 //! The rows of an outline, each with a thumbnail. They can be reordered by dragging or with Alt and an arrow key.
 
-use crate::app::lecture::item::{Material, PlayedItem};
-use crate::app::lecture::played::PlayedLecture;
-use crate::app::lecture::{LectureAction, LectureEdit};
-use crate::article::slides::thumbnail;
-use crate::text::say;
 use crate::ui::components::common::icons::icon;
 use crate::ui::components::common::prose;
 use crate::ui::components::common::words::leaf;
 use crate::ui::platform::dom;
 use crate::ui::store::{Dispatch, send};
+use app::article::slides::thumbnail;
+use app::lecture::item::{Material, PlayedItem};
+use app::lecture::played::PlayedLecture;
+use app::lecture::{LectureAction, LectureEdit};
 use std::rc::Rc;
+use text::say;
 use yew::prelude::*;
 
 /// The type of the data that a dragged row carries, which is its index.

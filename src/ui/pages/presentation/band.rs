@@ -1,16 +1,16 @@
 //! The words of a slide: the lesson's text, the last step, and the current question or task.
 
-use crate::app::{AppState, Backdrop, Slide, SlideCard};
-use crate::lesson::Block;
-use crate::lesson::Item;
-use crate::picture::decimal;
-use crate::text::Met;
 use crate::ui::components::common::icons::icon;
 use crate::ui::components::common::prose;
 use crate::ui::components::common::words::{flag, leaf, localized_attr};
 use crate::ui::components::lesson::narration::counters;
 use crate::ui::components::lesson::{quiz, task};
 use crate::ui::store::Dispatch;
+use app::{AppState, Backdrop, Slide, SlideCard};
+use lesson::Block;
+use lesson::Item;
+use scene::picture::decimal;
+use text::Met;
 use yew::prelude::*;
 
 pub fn band(dispatch: &Dispatch, state: &AppState, slide: &Slide) -> Html {

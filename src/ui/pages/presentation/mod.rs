@@ -3,13 +3,6 @@
 mod band;
 pub mod toolbar;
 
-use crate::app::{
-    AppState, Backdrop, PresentationAction, PresenterReport, SlideLayout, ViewChange, WhatIfAction,
-};
-use crate::app::{Exhibit, Slide};
-use crate::picture::decimal;
-use crate::scene;
-use crate::scene::causes::Why;
 use crate::ui::components::common::prose;
 use crate::ui::components::common::words::{button, flag, leaf, localized, localized_attr, nothing};
 use crate::ui::components::companion::Companion;
@@ -28,6 +21,10 @@ use crate::ui::hooks::focus::skip_links;
 use crate::ui::hooks::pointer::use_pointer_activity;
 use crate::ui::hooks::size::use_size;
 use crate::ui::store::{Dispatch, OpenRun, Store, send, use_dispatch};
+use app::{AppState, Backdrop, PresentationAction, PresenterReport, SlideLayout, ViewChange, WhatIfAction};
+use app::{Exhibit, Slide};
+use scene::causes::Why;
+use scene::picture::decimal;
 use yew::prelude::*;
 
 /// A run in presentation mode.
@@ -119,7 +116,7 @@ fn head(
 }
 
 fn has_stage(state: &AppState, layout: &SlideLayout, backdrop: Backdrop) -> bool {
-    let is_grid_alone = layout.grid.is_some_and(|(place, _)| place == crate::app::GridPlace::Alone);
+    let is_grid_alone = layout.grid.is_some_and(|(place, _)| place == app::GridPlace::Alone);
     backdrop == Backdrop::Picture && state.slide_has_stage() && (!is_grid_alone || figure(state).is_some())
 }
 

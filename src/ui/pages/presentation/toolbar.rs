@@ -1,18 +1,17 @@
 //! The progress indicator and the presenter's toolbar.
 
-use crate::app::Exhibit;
-use crate::app::construction::ConstructionAction;
-use crate::app::lecture::{LectureAction, LectureDialog};
-use crate::app::{
-    AppState, Jump, LayoutChange, Navigation, Page, Playback, Pointer, PresentationAction, PresenterReport,
-    Quiz, Request, is_enabled,
-};
-use crate::scene;
 use crate::ui::components::common::icons::icon;
 use crate::ui::components::common::words::{button, flag, icon_button, leaf, localized, localized_attr};
 use crate::ui::components::shell::class;
 use crate::ui::platform::url;
 use crate::ui::store::{Dispatch, send};
+use app::Exhibit;
+use app::construction::ConstructionAction;
+use app::lecture::{LectureAction, LectureDialog};
+use app::{
+    AppState, Jump, LayoutChange, Navigation, Page, Playback, Pointer, PresentationAction, PresenterReport,
+    Quiz, Request, is_enabled,
+};
 use yew::prelude::*;
 
 /// Renders the progress and the toolbar, which is visible only while the pointer moves or it has the focus.

@@ -4,12 +4,12 @@ mod problems;
 
 use super::learn::{PRACTICE, Record, raft_lessons};
 use super::section::link;
-use crate::app::{Section, StartKind};
-use crate::scene::ReachView;
 use crate::ui::components::common::words::localized;
+use app::{Section, StartKind};
+use scene::ReachView;
 use yew::prelude::*;
 
-pub const LOGS_MAX: usize = crate::protocol::raft::Config::SERVERS_MAX;
+pub const LOGS_MAX: usize = protocol::raft::Config::SERVERS_MAX;
 
 /// Renders the introduction, with its lessons and a table of both protocols' terms.
 pub fn introduction(record: Record<'_>) -> Html {
@@ -47,7 +47,7 @@ pub fn introduction(record: Record<'_>) -> Html {
 /// Decides whether the typed logs can occur.
 pub fn answer(logs: &[String]) -> Result<ReachView, String> {
     // A final semicolon keeps a single log with spaces in one piece.
-    crate::scene::raft_reach_view(&(logs.join(" / ") + ";"))
+    scene::raft_reach_view(&(logs.join(" / ") + ";"))
 }
 
 pub fn problem_sheet(seed: u32) -> Html {

@@ -1,11 +1,11 @@
 //! A printable sheet of problems on Raft's logs.
 
-use crate::app::Section;
-use crate::check::raft_reach::{TermTable, raft_problems};
-use crate::text::say;
 use crate::ui::components::common::words::localized;
 use crate::ui::pages::problems::{SheetProps, actions, answer, server_table};
 use crate::ui::store::use_language;
+use app::Section;
+use check::raft_reach::{TermTable, raft_problems};
+use text::say;
 use yew::prelude::*;
 
 #[component]
@@ -19,7 +19,7 @@ pub fn RaftProblemSheet(&SheetProps { seed }: &SheetProps) -> Html {
     };
     let solution = |table: &TermTable| {
         let page = Section::RaftLogs(table.logs.iter().map(|log| TermTable::write_log(log)).collect());
-        answer(crate::scene::raft_reach_view(&table.to_string()), &page)
+        answer(scene::raft_reach_view(&table.to_string()), &page)
     };
     html! {
         <div class="problems">

@@ -69,16 +69,8 @@ impl<'a> Suite<'a> {
 
     /// Like [`Suite::count`], but with `--keep-going` the stage continues after failed tests.
     fn count_part(&mut self, tests: &mut Command) -> Result<()> {
-        self.count_part_with(tests, || ())
-    }
-
-    /// Like [`Suite::count_part`], and calls `on_output` for each line that the tests print.
-    fn count_part_with(&mut self, tests: &mut Command, mut on_output: impl FnMut()) -> Result<()> {
         let failed_before = self.tally.failed;
-        let result = run_with_lines(tests, |line| {
-            on_output();
-            self.read(line);
-        });
+        let result = self.count(tests);
         if self.options.keep_going && self.tally.failed > failed_before { Ok(()) } else { result }
     }
 
@@ -265,8 +257,7 @@ mod tests {
 
     #[test]
     fn ci_adds_the_lints_and_the_browser_suite() {
-        let expected =
-            "format licenses lint-js lint lint-wasm lint-default docs page chromium firefox unit-slow";
+        let expected = "format licenses lint-js lint lint-wasm docs page chromium firefox unit-slow";
         assert_eq!(names_in(Tier::Ci, &Test::default()).join(" "), expected);
     }
 

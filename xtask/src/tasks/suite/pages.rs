@@ -44,14 +44,9 @@ fn wait(suite: &mut Suite) -> Result<PathBuf> {
 }
 
 fn check_size(page: &Site) -> Result<()> {
-    const ALARM_BYTES: usize = 3_870_000;
-    /// These are loaded when the editor opens.
-    const EDITOR_FILES: [&str; 4] = ["editor.js", "lesson-syntax.js", "rhai-syntax.js", "codemirror.js"];
-    let editor: Site = page.files().filter(|(name, _)| EDITOR_FILES.contains(name)).collect();
-    let notices: Site = page.files().filter(|(name, _)| *name == paxoscope_site::LICENSES).collect();
-    let lectures: Site = page.files().filter(|(name, _)| name.starts_with("lectures/")).collect();
-    let size = page.gzipped_size() - lectures.gzipped_size() - editor.gzipped_size() - notices.gzipped_size();
-    println!("The page is {size} bytes gzipped, and the editor {} more.", editor.gzipped_size());
-    ensure!(size <= ALARM_BYTES, "a first visit exceeds {ALARM_BYTES} bytes");
+    const ALARM_BYTES: usize = 3_300_000;
+    let size = page::first_visit_size(page);
+    println!("Until a lesson is live, a first visit downloads {size} bytes gzipped.");
+    ensure!(size <= ALARM_BYTES, "that exceeds {ALARM_BYTES} bytes");
     Ok(())
 }

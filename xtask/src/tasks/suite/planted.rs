@@ -22,7 +22,7 @@ fn is_planted(number: usize) -> bool {
 
 struct Bug<'a> {
     protocol: &'a str,
-    /// The path below `src/protocol`.
+    /// The path below `crates/protocol/src`.
     file: &'a str,
     title: &'a str,
     correct: &'a str,
@@ -58,9 +58,9 @@ fn read(path: &Path) -> Result<String> {
     Ok(fs::read_to_string(path).with_context(|| format!("cannot read {}", path.display()))?.replace('\r', ""))
 }
 
-/// Returns a file below `src/protocol` with all its bugs.
+/// Returns a file below `crates/protocol/src` with all its bugs.
 fn planted(root: &Path, file: &str, bugs: &[Bug<'_>]) -> Result<String> {
-    let mut source = read(&root.join("src/protocol").join(file))?;
+    let mut source = read(&root.join("crates/protocol/src").join(file))?;
     let mut places = Vec::new();
     for (number, bug) in bugs.iter().enumerate().filter(|(_, bug)| bug.file == file) {
         ensure!(
@@ -93,10 +93,13 @@ fn copy_with_bugs(root: &Path, copy: &Path, bugs: &[Bug<'_>]) -> Result<()> {
         fs::copy(root.join(file), copy.join(file))?;
     }
     for bug in bugs {
-        fs::write(copy.join("src/protocol").join(bug.file), planted(root, bug.file, bugs)?)?;
+        fs::write(copy.join("crates/protocol/src").join(bug.file), planted(root, bug.file, bugs)?)?;
     }
-    let library = read(&root.join("src/lib.rs"))?;
-    Ok(fs::write(copy.join("src/lib.rs"), format!("#![allow(warnings)]\n{library}{SELECTOR}"))?)
+    let library = read(&root.join("crates/protocol/src/lib.rs"))?;
+    Ok(fs::write(
+        copy.join("crates/protocol/src/lib.rs"),
+        format!("#![allow(warnings)]\n{library}{SELECTOR}"),
+    )?)
 }
 
 pub fn check(suite: &mut Suite) -> Result<()> {

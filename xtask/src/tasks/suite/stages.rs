@@ -58,8 +58,7 @@ pub const STAGES: &[Stage] = &[
     Tier::Ci.stage("licenses", "the licence notices", |suite| licenses::check(suite.workspace)),
     Tier::Ci.stage("lint-js", "ESLint, tsc and Stylelint", lint_javascript).using(&[system::NPM]),
     Tier::Ci.stage("lint", "clippy, for the host", lint_host),
-    Tier::Ci.stage("lint-wasm", "clippy, for the page", |suite| clippy_for_wasm(suite, &["--features=full"])),
-    Tier::Ci.stage("lint-default", "clippy, for the default features", |suite| clippy_for_wasm(suite, &[])),
+    Tier::Ci.stage("lint-wasm", "clippy, for the page", lint_page),
     Tier::Ci.stage("docs", "rustdoc", docs),
     Tier::Ci
         .stage("page", "the published page and its size", pages::finish_published)
@@ -72,9 +71,6 @@ pub const STAGES: &[Stage] = &[
     Tier::Ci
         .stage("unit-slow", "the slowest host tests; `--only unit` includes them", host::finish_slow)
         .starting(host::start_slow),
-    Tier::Full.stage("lint-core", "clippy, for the library without features", |suite| {
-        clippy(suite, &[LIBRARY, "--no-default-features"])
-    }),
     Tier::Full.stage("systems", "type checks for macOS and Windows", systems::type_check),
     Tier::Full
         .stage("wine", "the command's tests for Windows, under Wine", systems::wine)
@@ -157,21 +153,20 @@ fn lint_host(suite: &mut Suite) -> Result<()> {
     clippy(suite, &[host::WORKSPACE, host::ALL_TARGETS].concat())
 }
 
-fn clippy_for_wasm(suite: &Suite, features: &[&str]) -> Result<()> {
+fn lint_page(suite: &mut Suite) -> Result<()> {
     compile::wasm_target(suite.workspace)?;
-    clippy(suite, &[&[LIBRARY], FOR_THE_PAGE, features].concat())
+    clippy(suite, &[&[LIBRARY, "--features=full", "--no-deps"], FOR_THE_PAGE].concat())
 }
 
 fn clippy(suite: &Suite, arguments: &[&str]) -> Result<()> {
     run(suite.workspace.cargo(&["clippy"]).args(arguments).args(["--", "-D", "warnings"]))
 }
 
-/// Checks the library's documentation for the page's target, where all of its modules exist.
+/// Checks the documentation of the library and its crates.
 fn docs(suite: &mut Suite) -> Result<()> {
-    compile::wasm_target(suite.workspace)?;
-    let mut command =
-        suite.workspace.cargo(&["doc", LIBRARY, "--no-deps", "--lib", "--document-private-items"]);
-    run(command.args(FOR_THE_PAGE).arg("--features=full").env("RUSTDOCFLAGS", "-D warnings"))
+    let mut command = suite.workspace.cargo(&["doc", "--no-deps", "--lib", "--document-private-items"]);
+    command.args(host::WORKSPACE).args(["--exclude=xtask", "--exclude=paxoscope-benches"]);
+    run(command.env("RUSTDOCFLAGS", "-D warnings"))
 }
 
 fn stateright(suite: &mut Suite) -> Result<()> {

@@ -1,11 +1,11 @@
 //! What the search can find.
 
-use crate::app::lecture::{Bookmark, LectureKey, LectureRoute};
-use crate::app::{ListEntry, Progress, Route, Section};
-use crate::lesson::construction::Construction;
-use crate::lesson::{Answer, Catalogue, Entry, Item, Lesson, PracticeRole, decks};
-use crate::text::{say, terms};
+use crate::lecture::{Bookmark, LectureKey, LectureRoute};
+use crate::{ListEntry, Progress, Route, Section};
+use lesson::construction::Construction;
+use lesson::{Answer, Catalogue, Entry, Item, Lesson, PracticeRole, decks};
 use std::cell::OnceCell;
+use text::{say, terms};
 
 pub(super) struct Document {
     /// Its words count more than the text's.
@@ -133,6 +133,6 @@ fn pages(catalogue: Catalogue) -> Vec<ListEntry> {
             Route::Section(Section::Glossary(term.key.to_owned())),
         ));
     }
-    pages.extend(catalogue.starting_points(&progress).into_iter().flat_map(|group| group.starts));
+    pages.extend(progress.starting_points(catalogue).into_iter().flat_map(|group| group.starts));
     pages
 }

@@ -3,12 +3,12 @@
 mod documents;
 mod words;
 
-use crate::app::ListEntry;
-use crate::lesson::{Catalogue, Entry};
-use crate::text::current_language;
+use crate::ListEntry;
 use bm25::{Embedder, EmbedderBuilder, Scorer, Tokenizer};
 use documents::{Document, Target};
+use lesson::{Catalogue, Entry};
 use std::cell::RefCell;
+use text::{content, current_language};
 use words::Vocabulary;
 
 const RESULTS_MAX: usize = 10;
@@ -33,6 +33,8 @@ impl Tokenizer for Spaces {
 struct Index {
     catalogue: Catalogue,
     language: &'static str,
+    /// Whether the page had downloaded all lessons.
+    is_complete: bool,
     documents: Vec<Document>,
     vocabulary: Vocabulary,
     embedder: Embedder<u32, Spaces>,
@@ -59,7 +61,16 @@ impl Index {
         for (id, text) in corpus.iter().enumerate() {
             scorer.upsert(&id, embedder.embed(text));
         }
-        Index { catalogue, language: current_language(), documents, vocabulary, embedder, scorer }
+        let language = current_language();
+        Index {
+            catalogue,
+            language,
+            is_complete: content::has_all_of(language),
+            documents,
+            vocabulary,
+            embedder,
+            scorer,
+        }
     }
 
     /// Returns the best document of each lesson and the other good ones. Those of the site's own course come first.
@@ -92,23 +103,25 @@ impl Index {
     }
 }
 
-impl Catalogue {
-    fn with_index<T>(self, query: impl FnOnce(&Index) -> T) -> T {
-        INDEX.with_borrow_mut(|index| {
-            index.take_if(|index| (index.catalogue, index.language) != (self, current_language()));
-            query(index.get_or_insert_with(|| Index::new(self)))
-        })
-    }
+fn with_index<T>(catalogue: Catalogue, query: impl FnOnce(&Index) -> T) -> T {
+    INDEX.with_borrow_mut(|index| {
+        index.take_if(|index| {
+            !index.is_complete || (index.catalogue, index.language) != (catalogue, current_language())
+        });
+        query(index.get_or_insert_with(|| Index::new(catalogue)))
+    })
+}
 
-    /// Returns the best results. One that quotes a paragraph opens at the step that shows it.
-    pub fn search(self, query: &str) -> Vec<ListEntry> {
-        self.with_index(|index| {
-            index.ranked(query).iter().take(RESULTS_MAX).map(|document| document.list_entry(self)).collect()
-        })
-    }
+/// Returns the best results. One that quotes a paragraph opens at the step that shows it.
+pub fn search(catalogue: Catalogue, query: &str) -> Vec<ListEntry> {
+    with_index(catalogue, |index| {
+        index.ranked(query).iter().take(RESULTS_MAX).map(|document| document.list_entry(catalogue)).collect()
+    })
+}
 
-    /// Returns the lessons that match, the best first.
-    pub fn search_lessons(self, query: &str) -> Vec<Entry> {
-        self.with_index(|index| index.ranked(query).iter().filter_map(|document| document.lesson()).collect())
-    }
+/// Returns the lessons that match, the best first.
+pub fn search_lessons(catalogue: Catalogue, query: &str) -> Vec<Entry> {
+    with_index(catalogue, |index| {
+        index.ranked(query).iter().filter_map(|document| document.lesson()).collect()
+    })
 }

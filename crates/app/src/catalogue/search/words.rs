@@ -1,8 +1,8 @@
 //! Reduces a text to the words that the search compares: stems, with one word for each group of synonyms.
 
-use crate::text::{current_language, say};
 use frostem::{Algorithm, Stemmer};
 use std::collections::BTreeMap;
+use text::{current_language, say};
 
 /// A shorter word is not taken for a typing error.
 const CORRECTED_LENGTH_MIN: usize = 5;

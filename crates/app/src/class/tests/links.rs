@@ -1,8 +1,8 @@
 //! What the phones get with *Open this step*.
 
 use super::{lecture, poll};
-use crate::app::{AppState, Navigation, Playback, PresenterReport, Progress};
-use crate::tools::drafts;
+use crate::{AppState, Navigation, Playback, PresenterReport, Progress};
+use tools::drafts;
 
 const LESSON: &str = "---\ntitle: Tea\nproposers: A wants tea\nacceptors: x y z\n---\n## One\n\n```notes\nSECRET\n```\n\n\
     ```run\nA prepares\n```\n\n```ask\nDoes x_1 *promise*?\n- no {x: promised = none}\n- yes {x: promised = (1,A)}\n= First answer.\n```\n\n\

@@ -4,11 +4,11 @@ mod links;
 mod rooms;
 
 use super::{Class, ClassAction, ClassVisit};
-use crate::app::{
+use crate::{
     AppState, Jump, Navigation, Page, Playback, PresentationAction, Progress, Quiz, Simulation, WhatIfAction,
 };
-use crate::sim::replay::Change;
 use serde_json::{Value, json};
+use sim::replay::Change;
 
 const LESSON: &str = "#/lesson/course-adoption/0";
 /// It has three options. The second is right, and the first has a run that shows its consequence.

@@ -1,8 +1,8 @@
 //! A room across tabs, restarts and new codes.
 
 use super::*;
-use crate::app::class::view::Warning;
-use crate::app::{KeyPress, request_for};
+use crate::class::view::Warning;
+use crate::{KeyPress, request_for};
 
 const DAY_MS: u64 = 24 * 60 * 60 * 1000;
 

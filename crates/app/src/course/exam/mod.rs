@@ -5,9 +5,9 @@
 mod multi_paxos;
 mod single_decree;
 
-use crate::check::{LogTable, VoteTable};
-use crate::lesson::{self, PracticeRole};
-use crate::sim::{History, SeededRng};
+use check::{LogTable, VoteTable};
+use lesson::PracticeRole;
+use sim::{History, SeededRng};
 
 /// A multiple-choice problem, in the current language.
 #[derive(Clone, Debug, PartialEq)]

@@ -1,13 +1,13 @@
 //! Test problems about the replicated log.
 
 use super::{Draft, numbers_around, play};
-use crate::check::log_tables;
-use crate::protocol::pmmc::Command;
-use crate::protocol::store::command_name;
-use crate::protocol::{MessageKind, Node, NodeId, Sequence, pmmc};
-use crate::scene::reach_view;
-use crate::sim::SeededRng;
-use crate::text::say;
+use check::log_tables;
+use protocol::pmmc::Command;
+use protocol::store::command_name;
+use protocol::{MessageKind, Node, NodeId, Sequence, pmmc};
+use scene::reach_view;
+use sim::SeededRng;
+use text::say;
 
 const CLUSTER: &str = "protocol: pmmc\nclients: 0\nreplicas: 1";
 const REPLICA: NodeId = NodeId(0);

@@ -1,12 +1,12 @@
 //! Test problems about single-decree Paxos.
 
 use super::{Draft, numbers_around, play};
-use crate::check::{Reachability, VoteTable, problem_sheet, reach};
-use crate::lesson::{PracticeRole, exercise};
-use crate::protocol::{Ballot, NodeId, Numbering, Quorums, Set};
-use crate::scene::{quorum_reports, reach_view};
-use crate::sim::SeededRng;
-use crate::text::{node_label, say};
+use check::{Reachability, VoteTable, problem_sheet, reach};
+use lesson::{PracticeRole, exercise};
+use protocol::{Ballot, NodeId, Numbering, Quorums, Set};
+use scene::{quorum_reports, reach_view};
+use sim::SeededRng;
+use text::{node_label, say};
 
 /// The range of the seeds that are passed on to other generators.
 const SEED_MAX: u32 = 999_999;

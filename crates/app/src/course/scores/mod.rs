@@ -1,12 +1,12 @@
-//! The student's results in lessons, practice and tests. They are stored beside [`Progress`](crate::app::Progress).
+//! The student's results in lessons, practice and tests. They are stored beside [`Progress`](crate::Progress).
 
 mod merging;
 
 use super::exam::ExamProblem;
-use crate::app::homework::responses::{Answer, Response, Responses};
-use crate::app::homework::{ItemMark, Student};
-use crate::lesson::PracticeRole;
-use crate::protocol::saturating_u32;
+use crate::homework::responses::{Answer, Response, Responses};
+use crate::homework::{ItemMark, Student};
+use lesson::PracticeRole;
+use protocol::saturating_u32;
 use serde::{Deserialize, Serialize};
 use std::collections::BTreeMap;
 
@@ -108,18 +108,18 @@ impl Scores {
     }
 
     /// The score in a lesson that has this many questions and tasks.
-    pub(crate) fn in_lesson(&self, slug: &str, total: usize) -> Score {
+    pub fn in_lesson(&self, slug: &str, total: usize) -> Score {
         let marks = self.lessons.get(slug).into_iter().flatten();
         Score::of(marks.filter(|(index, _)| (**index as usize) < total).map(|(_, mark)| *mark), total)
     }
 
     /// Like [`Self::in_lesson`], but counts only the first attempt at each question and task.
-    pub(in crate::app::course) fn first_in_lesson(&self, slug: &str, total: u32) -> Score {
+    pub(in crate::course) fn first_in_lesson(&self, slug: &str, total: u32) -> Score {
         Score::of((0..total).filter_map(|index| self.first_attempt(slug, index)), total as usize)
     }
 
     /// The number of a lesson's passes that an earlier release stored without their answers.
-    pub(crate) fn passes_without_answer(&self, slug: &str) -> usize {
+    pub fn passes_without_answer(&self, slug: &str) -> usize {
         // The results in an edition come from answers, which may have had other positions.
         let marks = self.lessons.get(slug).filter(|_| self.edition(slug).is_none()).into_iter().flatten();
         marks
@@ -127,19 +127,19 @@ impl Scores {
             .count()
     }
 
-    pub(in crate::app) fn responses(&self) -> &Responses {
+    pub(crate) fn responses(&self) -> &Responses {
         &self.responses
     }
 
-    pub(crate) fn student(&self) -> &Student {
+    pub fn student(&self) -> &Student {
         &self.student
     }
 
-    pub(in crate::app::course) fn set_student(&mut self, student: Student) {
+    pub(in crate::course) fn set_student(&mut self, student: Student) {
         self.student = student;
     }
 
-    pub(in crate::app::course) fn has_result(&self, slug: &str, index: u32) -> bool {
+    pub(in crate::course) fn has_result(&self, slug: &str, index: u32) -> bool {
         self.mark(slug, index).is_some()
     }
 
@@ -151,12 +151,12 @@ impl Scores {
         self.first_attempts.get(slug).and_then(|marks| marks.get(&index)).copied().or(self.mark(slug, index))
     }
 
-    pub(in crate::app::course) fn has_passed(&self, slug: &str, index: usize) -> bool {
+    pub(in crate::course) fn has_passed(&self, slug: &str, index: usize) -> bool {
         u32::try_from(index).is_ok_and(|index| self.mark(slug, index) == Some(Mark::Passed))
     }
 
     /// Stores an answer. A wrong one does not take away a point: the student may only be curious about its consequence.
-    pub(in crate::app::course) fn record(&mut self, slug: &str, mut response: Response, is_right: bool) {
+    pub(in crate::course) fn record(&mut self, slug: &str, mut response: Response, is_right: bool) {
         let index = response.item.position;
         if !is_right && self.mark(slug, index) == Some(Mark::Passed) {
             return;
@@ -180,17 +180,12 @@ impl Scores {
         }
     }
 
-    pub(in crate::app::course) fn edition(&self, slug: &str) -> Option<u32> {
+    pub(in crate::course) fn edition(&self, slug: &str) -> Option<u32> {
         self.editions.get(slug).copied()
     }
 
     /// Replaces a lesson's results by those in an edition of the course.
-    pub(in crate::app::course) fn replace_marks(
-        &mut self,
-        slug: &str,
-        edition: u32,
-        marks: &[Option<ItemMark>],
-    ) {
+    pub(in crate::course) fn replace_marks(&mut self, slug: &str, edition: u32, marks: &[Option<ItemMark>]) {
         self.forget_marks(slug);
         self.editions.insert(slug.to_owned(), edition);
         for (index, mark) in (0..).zip(marks) {
@@ -205,26 +200,26 @@ impl Scores {
         self.first_attempts.remove(slug);
     }
 
-    pub(in crate::app::course) fn own_moves(&self, slug: &str, index: u32) -> u32 {
+    pub(in crate::course) fn own_moves(&self, slug: &str, index: u32) -> u32 {
         self.own_moves.get(slug).and_then(|tasks| tasks.get(&index)).copied().unwrap_or(0)
     }
 
-    pub(in crate::app::course) fn set_own_moves(&mut self, slug: &str, index: u32, count: u32) {
+    pub(in crate::course) fn set_own_moves(&mut self, slug: &str, index: u32, count: u32) {
         self.own_moves.entry(slug.to_owned()).or_default().insert(index, count);
     }
 
     /// The lessons that have results, all of them passes.
-    pub(in crate::app::course) fn lessons_without_miss(&self) -> impl Iterator<Item = &str> {
+    pub(in crate::course) fn lessons_without_miss(&self) -> impl Iterator<Item = &str> {
         let slugs = self.lessons.keys().map(String::as_str);
         slugs.filter(|slug| self.has_results_in(slug) && self.missed_in(slug).next().is_none())
     }
 
-    pub(crate) fn has_results_in(&self, slug: &str) -> bool {
+    pub fn has_results_in(&self, slug: &str) -> bool {
         self.lessons.get(slug).is_some_and(|marks| !marks.is_empty())
     }
 
     /// The positions of a lesson's missed questions and tasks.
-    pub(in crate::app::course) fn missed_in(&self, slug: &str) -> impl Iterator<Item = usize> {
+    pub(in crate::course) fn missed_in(&self, slug: &str) -> impl Iterator<Item = usize> {
         let marks = self.lessons.get(slug).into_iter().flatten();
         marks.filter(|(_, mark)| **mark == Mark::Missed).map(|(index, _)| *index as usize)
     }
@@ -247,7 +242,7 @@ impl Scores {
         self.tests.get(&seed)
     }
 
-    pub(in crate::app) fn test_attempts(&self) -> impl Iterator<Item = (u32, &TestAttempt)> {
+    pub(crate) fn test_attempts(&self) -> impl Iterator<Item = (u32, &TestAttempt)> {
         self.tests.iter().map(|(seed, test_attempt)| (*seed, test_attempt))
     }
 
@@ -263,18 +258,18 @@ impl Scores {
             .unwrap_or(0)
     }
 
-    pub(in crate::app::course) fn practise(&mut self, role: PracticeRole, seed: u32, is_right: bool) {
+    pub(in crate::course) fn practise(&mut self, role: PracticeRole, seed: u32, is_right: bool) {
         self.practice.entry(role.key().to_owned()).or_default().entry(seed).or_insert(Mark::of(is_right));
     }
 
-    pub(in crate::app::course) fn select(&mut self, seed: u32, problem: usize, answer: usize) {
+    pub(in crate::course) fn select(&mut self, seed: u32, problem: usize, answer: usize) {
         let test_attempt = self.tests.entry(seed).or_default();
         if test_attempt.score.is_none() {
             test_attempt.answers.insert(problem, answer);
         }
     }
 
-    pub(in crate::app::course) fn hand_in(&mut self, seed: u32, problems: &[ExamProblem]) {
+    pub(in crate::course) fn hand_in(&mut self, seed: u32, problems: &[ExamProblem]) {
         let test_attempt = self.tests.entry(seed).or_default();
         let marks = problems
             .iter()

@@ -1,10 +1,10 @@
 //! Livelock support for the attempts. A server with no outstanding replies may retry. There are no ballots, so a state
 //! can recur exactly.
 
-use crate::check::interface::canonical::{Contention, hash_of, sum};
-use crate::protocol::attempts::Config;
-use crate::protocol::{Act, NodeId};
-use crate::sim::{Event, Packet, World, packet_fingerprint};
+use crate::interface::canonical::{Contention, hash_of, sum};
+use protocol::attempts::Config;
+use protocol::{Act, NodeId};
+use sim::{Event, Packet, World, packet_fingerprint};
 
 impl Contention for Config {
     fn fingerprint(&self, world: &World) -> u64 {

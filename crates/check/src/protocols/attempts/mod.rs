@@ -2,20 +2,20 @@
 
 pub(crate) mod canonical;
 
-use crate::check::definitions::experiment::Experiments;
-use crate::check::interface::backlog::{Backlog, running};
-use crate::check::interface::checks::{Checks, HasPreset, Milestone};
-use crate::check::interface::standstill::NeededQuorum;
-use crate::check::interface::workload::{VALUES, Workload, competing_servers};
-use crate::check::{Bounds, Preset, Property};
-use crate::protocol::attempts::{Attempt, Config};
-use crate::protocol::{Cluster, Node, Setup};
-use crate::sim::World;
+use crate::definitions::experiment::Experiments;
+use crate::interface::backlog::{Backlog, running};
+use crate::interface::checks::{Checks, HasPreset, Milestone};
+use crate::interface::standstill::NeededQuorum;
+use crate::interface::workload::{VALUES, Workload, competing_servers};
+use crate::{Bounds, Preset, Property};
+use protocol::attempts::{Attempt, Config};
+use protocol::{Cluster, Node, Setup};
+use sim::World;
 
 /// Helwer's requirements (slide 9).
 const REQUIREMENTS: [Property; 3] = [Property::Consistency, Property::Immutability, Property::Durability];
 
-pub(super) fn checks(config: &Config) -> Checks<'_> {
+pub fn checks(config: &Config) -> Checks<'_> {
     Checks {
         properties: &REQUIREMENTS,
         records_promises: false,

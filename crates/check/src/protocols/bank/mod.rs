@@ -1,16 +1,16 @@
 //! Checker support for the replicated bank account.
 
-use crate::check::definitions::experiment::Experiments;
-use crate::check::interface::backlog::{Backlog, has_laggard, running};
-use crate::check::interface::checks::{Checks, HasPreset, Milestone, NoLivelock};
-use crate::check::interface::standstill::NeededQuorum;
-use crate::check::interface::workload::Workload;
-use crate::check::{Preset, Property};
-use crate::protocol::bank::Config;
-use crate::protocol::{MessageKind, Node, Sequence, Setup};
-use crate::sim::World;
+use crate::definitions::experiment::Experiments;
+use crate::interface::backlog::{Backlog, has_laggard, running};
+use crate::interface::checks::{Checks, HasPreset, Milestone, NoLivelock};
+use crate::interface::standstill::NeededQuorum;
+use crate::interface::workload::Workload;
+use crate::{Preset, Property};
+use protocol::bank::Config;
+use protocol::{MessageKind, Node, Sequence, Setup};
+use sim::World;
 
-pub(super) fn checks(config: &Config) -> Checks<'_> {
+pub fn checks(config: &Config) -> Checks<'_> {
     Checks {
         properties: &[Property::SameState],
         records_promises: false,

@@ -3,19 +3,19 @@
 pub(crate) mod properties;
 mod workload;
 
-use crate::check::definitions::experiment::Experiments;
-use crate::check::interface::backlog::{Backlog, running};
-use crate::check::interface::checks::{Checks, HasPreset, Milestone, NoLivelock};
-use crate::check::interface::standstill::NeededQuorum;
-use crate::check::{Bounds, Goal, Preset, Property};
-use crate::protocol::commit::{Config, Phases};
-use crate::protocol::{Member, Node, Setup};
-use crate::sim::World;
+use crate::definitions::experiment::Experiments;
+use crate::interface::backlog::{Backlog, running};
+use crate::interface::checks::{Checks, HasPreset, Milestone, NoLivelock};
+use crate::interface::standstill::NeededQuorum;
+use crate::{Bounds, Goal, Preset, Property};
+use protocol::commit::{Config, Phases};
+use protocol::{Member, Node, Setup};
+use sim::World;
 
 /// The properties of atomic commitment.
 const PROPERTIES: [Property; 3] = [Property::SameDecision, Property::UnanimousCommit, Property::NonBlocking];
 
-pub(super) fn checks(config: &Config) -> Checks<'_> {
+pub fn checks(config: &Config) -> Checks<'_> {
     Checks {
         properties: &PROPERTIES,
         records_promises: false,

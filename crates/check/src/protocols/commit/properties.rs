@@ -4,9 +4,9 @@
 //! The ledger records votes and decisions. Each node's `Standing` indicates whether it can decide alone, which
 //! determines the nodes that it waits for.
 
-use crate::check::Verdict;
-use crate::protocol::{Link, NodeId, NodeSet, Outcome, Role, Standing};
-use crate::sim::{Ledger, World};
+use crate::Verdict;
+use protocol::{Link, NodeId, NodeSet, Outcome, Role, Standing};
+use sim::{Ledger, World};
 
 /// Checks that all decisions have the same outcome and that none is reversed.
 pub(crate) fn same_decision(ledger: &Ledger) -> Verdict {

@@ -1,10 +1,10 @@
 //! The clusters, assumptions and invariants of atomic commitment for the random search.
 
-use crate::check::interface::workload::Workload;
-use crate::check::{Invariant, Property};
-use crate::protocol::commit::{Config, Node, Site};
-use crate::protocol::{self, Member, NodeId, NodeState, Outcome, Setup};
-use crate::sim::{Event, Step, World, fingerprint_of};
+use crate::interface::workload::Workload;
+use crate::{Invariant, Property};
+use protocol::commit::{Config, Node, Site};
+use protocol::{Member, NodeId, NodeState, Outcome, Setup};
+use sim::{Event, Step, World, fingerprint_of};
 
 impl Workload for Config {
     fn larger_clusters(&self) -> Vec<Setup> {

@@ -1,14 +1,14 @@
 //! Checker support for leader election.
 
-use crate::check::definitions::experiment::Experiments;
-use crate::check::interface::backlog::{Backlog, running};
-use crate::check::interface::checks::{Checks, HasPreset, Milestone, NoLivelock};
-use crate::check::interface::standstill::NeededQuorum;
-use crate::check::interface::workload::{VALUES, Workload, competing_servers, variants_of};
-use crate::check::{Bounds, Preset, Property};
-use crate::protocol::election::{Config, Drives, Process};
-use crate::protocol::{Member, Node, Setup};
-use crate::sim::World;
+use crate::definitions::experiment::Experiments;
+use crate::interface::backlog::{Backlog, running};
+use crate::interface::checks::{Checks, HasPreset, Milestone, NoLivelock};
+use crate::interface::standstill::NeededQuorum;
+use crate::interface::workload::{VALUES, Workload, competing_servers, variants_of};
+use crate::{Bounds, Preset, Property};
+use protocol::election::{Config, Drives, Process};
+use protocol::{Member, Node, Setup};
+use sim::World;
 
 /// The properties when leaders run Paxos. The others must hold even if the first is violated.
 const WITH_PAXOS: [Property; 9] = [
@@ -23,7 +23,7 @@ const WITH_PAXOS: [Property; 9] = [
     Property::SafeProposals,
 ];
 
-pub(super) fn checks(config: &Config) -> Checks<'_> {
+pub fn checks(config: &Config) -> Checks<'_> {
     Checks {
         properties: match config.drives {
             Drives::Nothing => &[Property::OneLeader],

@@ -1,17 +1,18 @@
 //! The work that the ladder's servers and clients wait for, and the gap that can block it for good.
 
-use crate::check::interface::backlog::{Backlog, running};
-use crate::protocol::ladder::{self, Config, Server};
-use crate::protocol::{Cluster, Context, Message, MessageKind, Node, NodeId, Sequence, Value};
-use crate::sim::World;
+use crate::interface::backlog::{Backlog, running};
+use protocol::ladder::{self, Config, Server};
+use protocol::{Cluster, Context, Message, MessageKind, Node, NodeId, Sequence, Value};
+use sim::World;
 
-impl Config {
-    /// The servers that are up and have not retired.
-    pub(super) fn active_servers<'a>(&self, world: &'a World) -> impl Iterator<Item = (NodeId, &'a Server)> {
-        let running = self.server_ids().filter(|&id| !world.is_down(id));
-        let servers = running.filter_map(|id| Some((id, world.node(id).server()?)));
-        servers.filter(|&(me, server)| !server.has_retired(Context { config: self, me }))
-    }
+/// The servers that are up and have not retired.
+pub(super) fn active_servers<'a>(
+    config: &Config,
+    world: &'a World,
+) -> impl Iterator<Item = (NodeId, &'a Server)> {
+    let running = config.server_ids().filter(|&id| !world.is_down(id));
+    let servers = running.filter_map(|id| Some((id, world.node(id).server()?)));
+    servers.filter(|&(me, server)| !server.has_retired(Context { config, me }))
 }
 
 fn awaited(node: &Node) -> Option<&Value> {
@@ -29,7 +30,7 @@ impl Backlog for Config {
             server.executed.len() < world.served() || !is_full && !server.pending.is_empty() && may_lead()
         };
         let is_due = |request| !is_full || executed().any(|all| all.contains(request));
-        self.active_servers(world).any(has_work) || running(world).filter_map(awaited).any(is_due)
+        active_servers(self, world).any(has_work) || running(world).filter_map(awaited).any(is_due)
     }
 
     fn completed(&self, node: &Node) -> u32 {
@@ -48,7 +49,7 @@ impl Backlog for Config {
         if self.fills_gaps() || !finds_choices || self.new_servers() > 0 || world.has_lost_disk() {
             return false;
         }
-        let next_slots = self.active_servers(world).map(|(_, server)| server.done + 1);
+        let next_slots = active_servers(self, world).map(|(_, server)| server.done + 1);
         let Some(slot) = next_slots.min() else { return false };
         let gap = Gap { config: self, world, slot };
         gap.has_no_known_value() && gap.holds_back_all_requests()
@@ -69,7 +70,7 @@ struct Gap<'a> {
 
 impl Gap<'_> {
     fn servers(&self) -> impl Iterator<Item = (NodeId, &Server)> {
-        self.config.active_servers(self.world)
+        active_servers(self.config, self.world)
     }
 
     /// Whether nothing is chosen for the gap, and no server or message can supply a value for it.

@@ -1,19 +1,17 @@
 //! Runs whole rounds of Multi-Paxos on the first slot, for the ballot search.
 
-use crate::check::interface::driver::{BallotDriver, BallotRun, Start};
-use crate::protocol::ladder::{Config, Leaders, Takeover};
-use crate::protocol::{Act, NodeId, Setup, Timer};
-use crate::sim::{Event, World};
+use crate::interface::driver::{BallotDriver, BallotRun, Start};
+use protocol::ladder::{Config, Leaders, Takeover};
+use protocol::{Act, NodeId, Setup, Timer};
+use sim::{Event, World};
 
-impl Config {
-    /// Whether any server can take over with a higher round, and then lead.
-    pub(super) fn has_rising_ballots(&self) -> bool {
-        self.has_leader
-            && self.keeps_slots()
-            && self.takeover == Takeover::Prepare
-            && self.leaders == Leaders::Rounds
-            && self.new_servers() == 0
-    }
+/// Whether any server can take over with a higher round, and then lead.
+pub(super) fn has_rising_ballots(config: &Config) -> bool {
+    config.has_leader
+        && config.keeps_slots()
+        && config.takeover == Takeover::Prepare
+        && config.leaders == Leaders::Rounds
+        && config.new_servers() == 0
 }
 
 impl BallotDriver for Config {
@@ -24,7 +22,7 @@ impl BallotDriver for Config {
             config.set_clients(0);
             Setup::Ladder(config)
         };
-        self.fixed_size().map_or(3..=5, |servers| servers..=servers).map(cluster).collect()
+        super::workload::fixed_size(self).map_or(3..=5, |servers| servers..=servers).map(cluster).collect()
     }
 
     fn starts(&self) -> Vec<Start> {

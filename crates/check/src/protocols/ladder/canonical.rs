@@ -2,10 +2,10 @@
 //!
 //! A server takes over when its failure detector fires, and a detector may always be wrong.
 
-use crate::check::interface::canonical::{CanonicalBallots, Contention, hash_of, sum};
-use crate::protocol::ladder::{Accepted, Config, Leaders, Learned, Message, Node, Request, Server};
-use crate::protocol::{self, Ballot, Context, NodeId, NodeSet, NodeState, Role, Slots, Timer};
-use crate::sim::{Event, Packet, World};
+use crate::interface::canonical::{CanonicalBallots, Contention, hash_of, sum};
+use protocol::ladder::{Accepted, Config, Leaders, Learned, Message, Node, Request, Server};
+use protocol::{Ballot, Context, NodeId, NodeSet, NodeState, Role, Slots, Timer};
+use sim::{Event, Packet, World};
 
 impl Contention for Config {
     fn needs_false_suspicion(&self) -> bool {

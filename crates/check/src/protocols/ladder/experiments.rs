@@ -1,9 +1,9 @@
 //! Multi-Paxos with one rule changed.
 
-use crate::check::definitions::experiment::{Experiments, Opening};
-use crate::check::{Damage, Experiment, Property, Trouble};
-use crate::protocol::{Act, MessageKind, NodeId, Timer, Value};
-use crate::sim::{Event, History};
+use crate::definitions::experiment::{Experiments, Opening};
+use crate::{Damage, Experiment, Property, Trouble};
+use protocol::{Act, MessageKind, NodeId, Timer, Value};
+use sim::{Event, History};
 
 const OVERWRITTEN_SLOT: &str = "overwritten-slot";
 

@@ -7,15 +7,15 @@ pub(crate) mod experiments;
 mod obsolescence;
 mod reads;
 pub(crate) mod textbook;
-pub(crate) mod witness;
+pub mod witness;
 mod workload;
 
-use crate::check::interface::checks::{Checks, HasPreset, Milestone, NoLivelock};
-use crate::check::interface::standstill::NeededQuorum;
-use crate::check::{Bounds, Goal, Preset, Property};
-use crate::protocol::ladder::{self, Config, Request, Rung, Takeover};
-use crate::protocol::{Cluster, Message, NodeId, Setup, Timer};
-use crate::sim::Event;
+use crate::interface::checks::{Checks, HasPreset, Milestone, NoLivelock};
+use crate::interface::standstill::NeededQuorum;
+use crate::{Bounds, Goal, Preset, Property};
+use protocol::ladder::{self, Config, Request, Rung, Takeover};
+use protocol::{Cluster, Message, NodeId, Setup, Timer};
+use sim::Event;
 
 /// The ladder's properties. The first needs clients. The last four apply once promises report accepted values; on lower
 /// rungs a new leader cannot know those values.
@@ -28,7 +28,7 @@ const PROPERTIES: [Property; 6] = [
     Property::ExecutedIsChosen,
 ];
 
-pub(super) fn checks(config: &Config) -> Checks<'_> {
+pub fn checks(config: &Config) -> Checks<'_> {
     let has_quorums = config.quorums().is_some();
     let first = usize::from(config.clients == 0);
     let end = if has_quorums && (config.promise_carries || config.rung >= Rung::LeaderChange) {
@@ -49,7 +49,7 @@ pub(super) fn checks(config: &Config) -> Checks<'_> {
         changes_leader: config.takeover != Takeover::Never,
         preset: config,
         workload: config,
-        ballots: if config.has_rising_ballots() { Some(config) } else { None },
+        ballots: if ballots::has_rising_ballots(config) { Some(config) } else { None },
         backlog: config,
         experiments: &experiments::EXPERIMENTS,
     };
@@ -124,17 +124,17 @@ impl HasPreset for Config {
 }
 
 /// Whether these are servers whose new leaders propose the reported commands again.
-pub(in crate::check) fn adopts_reports(setup: &Setup) -> bool {
+pub(crate) fn adopts_reports(setup: &Setup) -> bool {
     matches!(setup, Setup::Ladder(config) if config.adopts_reports())
 }
 
 /// The slots that a follower asks for.
-pub(in crate::check) fn asked_in(message: &Message) -> &[u32] {
+pub(crate) fn asked_in(message: &Message) -> &[u32] {
     if let Message::Textbook(ladder::textbook::Message::Inquire(slots)) = message { slots } else { &[] }
 }
 
 /// The requests that a message carries, with their clients.
-pub(in crate::check) fn requests_in(message: &Message) -> Vec<&Request> {
+pub(crate) fn requests_in(message: &Message) -> Vec<&Request> {
     match message {
         Message::Ladder(ladder::Message::Promise(_, Some((votes, _)))) => {
             votes.iter().map(|(_, vote)| &vote.request).collect()

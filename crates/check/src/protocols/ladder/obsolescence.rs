@@ -1,10 +1,10 @@
 //! The ladder's messages that no shortest run delivers.
 
-use crate::check::Bounds;
-use crate::check::interface::checks::Obsolescence;
-use crate::protocol::ladder::{Config, Message, Takeover};
-use crate::protocol::{self, MessageKind};
-use crate::sim::{Packet, World};
+use crate::Bounds;
+use crate::interface::checks::Obsolescence;
+use protocol::MessageKind;
+use protocol::ladder::{Config, Message, Takeover};
+use sim::{Packet, World};
 
 impl Obsolescence for Config {
     fn is_obsolete(&self, packet: &Packet, receiver: &protocol::Node, _: &World, _: &Bounds) -> bool {

@@ -3,10 +3,10 @@
 //! A stale read needs a write, a change of leader and a later read. From the very start, that takes too many states. So
 //! each search begins with the write on its way and a rival's prepares in flight.
 
-use crate::check::Bounds;
-use crate::protocol::ladder::Config;
-use crate::protocol::{Act, Cluster, MessageKind, NodeId, Setup, Timer, Value};
-use crate::sim::{Event, Packet, World};
+use crate::Bounds;
+use protocol::ladder::Config;
+use protocol::{Act, Cluster, MessageKind, NodeId, Setup, Timer, Value};
+use sim::{Event, Packet, World};
 use std::rc::Rc;
 
 const OLD_LEADER: NodeId = NodeId(0);

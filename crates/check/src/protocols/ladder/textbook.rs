@@ -1,14 +1,14 @@
 //! The properties, standard check and experiments of textbook Multi-Paxos.
 
 use super::reads;
-use crate::check::definitions::experiment::Experiments;
-use crate::check::interface::checks::Checks;
-use crate::check::interface::standstill::NeededQuorum;
-use crate::check::{Bounds, Goal, Preset, Property, Verdict};
-use crate::protocol::ladder::Config;
-use crate::protocol::ladder::textbook::RECONFIGURE;
-use crate::protocol::{Cluster, NodeId, NodeSet, Set, Setup, Timer};
-use crate::sim::{Event, World};
+use crate::definitions::experiment::Experiments;
+use crate::interface::checks::Checks;
+use crate::interface::standstill::NeededQuorum;
+use crate::{Bounds, Goal, Preset, Property, Verdict};
+use protocol::ladder::Config;
+use protocol::ladder::textbook::RECONFIGURE;
+use protocol::{Cluster, NodeId, NodeSet, Set, Setup, Timer};
+use sim::{Event, World};
 
 /// The last one is listed only if there are operations, or reads that skip the log.
 const PROPERTIES: [Property; 8] = [
@@ -22,7 +22,7 @@ const PROPERTIES: [Property; 8] = [
     Property::Linearizable,
 ];
 
-pub(super) fn checks<'a>(config: &Config, of_rung: &Checks<'a>) -> Checks<'a> {
+pub fn checks<'a>(config: &Config, of_rung: &Checks<'a>) -> Checks<'a> {
     let checks_results = config.has_operations() || config.reads_locally() || config.has_leader_reads();
     Checks {
         properties: &PROPERTIES[..PROPERTIES.len() - usize::from(!checks_results)],
@@ -36,7 +36,7 @@ pub(super) fn checks<'a>(config: &Config, of_rung: &Checks<'a>) -> Checks<'a> {
 fn current_members(world: &World) -> NodeSet {
     let Setup::Ladder(config) = &**world.setup() else { return NodeSet::default() };
     let members = world.current_quorums().map_or_default(|quorums| quorums.voters);
-    members.intersection(config.active_servers(world).map(|(id, _)| id).collect())
+    members.intersection(super::backlog::active_servers(config, world).map(|(id, _)| id).collect())
 }
 
 pub(crate) fn executed_once(world: &World) -> Verdict {
@@ -48,26 +48,11 @@ pub(crate) fn executed_once(world: &World) -> Verdict {
     world.setup().nodes().find_map(repeated).unwrap_or(Verdict::Holds)
 }
 
-impl Config {
-    /// Returns the cluster with these settings changed.
-    pub(super) fn with(&self, settings: &[(&str, &str)]) -> Config {
-        let mut config = self.clone();
-        for (key, value) in settings {
-            config.set(key, value).expect("the setting is valid");
-        }
-        config
-    }
-
-    pub(super) fn is_set(&self, key: &str, value: &str) -> bool {
-        self.rules().iter().any(|rule| (rule.0, rule.1.as_str()) == (key, value))
-    }
-}
-
 /// Returns a cluster and bounds that exercise the rule that is switched off, or else a leader change with two slots in flight.
 pub(super) fn preset(config: &Config) -> Preset {
     let cluster = |size: [&str; 2], settings: &[(&str, &str)]| {
         let size = [("servers", size[0]), ("new-servers", size[1])];
-        let sized = config.with(if config.can_resize() { &size } else { &[] });
+        let sized = config.with(if can_resize(config) { &size } else { &[] });
         Preset::new(Setup::Ladder(sized.with(&[("clients", "0"), ("requests", "1")]).with(settings)))
     };
     let timers = |timers| Bounds { timers, ..Bounds::default() };
@@ -85,7 +70,7 @@ pub(super) fn preset(config: &Config) -> Preset {
     } else if config.is_set("no-ops", "no") {
         let mut preset =
             cluster(small, &[led]).requesting(&[(0, "x"), (0, "y"), (1, "y")]).seeking(Goal::Stuck);
-        let propose = Event::Act(NodeId(0), crate::protocol::Act::Propose { place: 0 });
+        let propose = Event::Act(NodeId(0), protocol::Act::Propose { place: 0 });
         preset.opening.extend([propose.clone(), propose, Event::Crash(NodeId(0))]);
         // Every accept for x must be lost, however many servers there are.
         preset.within(Bounds { drops: 8, ..timers(0) })
@@ -116,7 +101,7 @@ pub(super) fn larger_clusters(config: &Config) -> Vec<Setup> {
     let cluster = |(servers, clients, new_servers): (&str, &str, &str)| {
         let base = config.with(if config.has_operations() || clients == "0" { &[] } else { &operations });
         let size = [("servers", servers), ("new-servers", new_servers)];
-        let sized = base.with(if config.can_resize() { &size } else { &[] });
+        let sized = base.with(if can_resize(config) { &size } else { &[] });
         Setup::Ladder(sized.with(&[("clients", clients), ("requests", "2")]))
     };
     if config.has_leader_reads() {
@@ -125,8 +110,13 @@ pub(super) fn larger_clusters(config: &Config) -> Vec<Setup> {
     let mut clusters = [("5", "0", "0"), ("4", "2", "0"), ("5", "0", "2"), ("4", "0", "1"), ("6", "0", "1")]
         .map(cluster)
         .to_vec();
-    if !config.can_resize() {
+    if !can_resize(config) {
         clusters.truncate(2);
     }
     clusters
+}
+
+/// Whether no quorum has a fixed size, so that the rules mean the same with more or fewer servers.
+pub(super) fn can_resize(config: &Config) -> bool {
+    config.settings().iter().all(|(key, value)| !key.ends_with("-quorum") || value.is_empty())
 }

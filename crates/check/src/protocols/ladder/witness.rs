@@ -1,12 +1,12 @@
 //! Finds a run in which the ladder's servers end up with given logs.
 
-use crate::check::ReachError;
-use crate::check::logs::player::Player;
-use crate::check::logs::search::{Leaders, PlannedBallot, ServerRules, find};
-use crate::check::logs::{LogTarget, Witness};
-use crate::protocol::ladder::{Config, textbook};
-use crate::protocol::{Act, Cluster, MessageKind, NodeId, NodeSet, Setup, Timer, Value};
-use crate::sim::{Event, History};
+use crate::ReachError;
+use crate::logs::player::Player;
+use crate::logs::search::{Leaders, PlannedBallot, ServerRules, find};
+use crate::logs::{LogTarget, Witness};
+use protocol::ladder::{Config, textbook};
+use protocol::{Act, Cluster, MessageKind, NodeId, NodeSet, Setup, Timer, Value};
+use sim::{Event, History};
 
 /// Returns a run of textbook Multi-Paxos for a table, if a short search finds one.
 pub(crate) fn for_table(target: &LogTarget) -> Option<Witness> {
@@ -17,11 +17,7 @@ pub(crate) fn for_table(target: &LogTarget) -> Option<Witness> {
 }
 
 /// Returns a run that ends in the target, if the search finds one. It spends the budget.
-pub(crate) fn witness(
-    config: &Config,
-    target: &LogTarget,
-    budget: &mut u32,
-) -> Result<Option<Witness>, ReachError> {
+pub fn witness(config: &Config, target: &LogTarget, budget: &mut u32) -> Result<Option<Witness>, ReachError> {
     let rules = ServerRules {
         fills_gaps: config.fills_gaps(),
         is_sequential: config.stops_and_waits,
@@ -33,7 +29,7 @@ pub(crate) fn witness(
 }
 
 /// Returns the key of a setting that the search over logs does not support.
-pub(crate) fn unsupported_setting(config: &Config) -> Option<&'static str> {
+pub fn unsupported_setting(config: &Config) -> Option<&'static str> {
     let is_bug = |(key, value): &(&str, String)| {
         *key != "no-ops" && config.options(key).first().is_some_and(|usual| usual != value)
     };
@@ -41,7 +37,7 @@ pub(crate) fn unsupported_setting(config: &Config) -> Option<&'static str> {
         ("new-servers", config.new_servers() > 0),
         ("reads", config.has_leases()),
         ("takeover", config.quorums().is_none()),
-        ("leaders", !config.has_rising_ballots()),
+        ("leaders", !super::ballots::has_rising_ballots(config)),
         ("promises", !config.promise_carries),
         ("promise-quorum", config.quorums().is_some_and(|quorums| !quorums.meet())),
     ];

@@ -1,47 +1,37 @@
 //! The ladder's clusters, commands and invariants for the random search.
 
-use crate::check::Invariant;
-use crate::check::interface::workload::{Reconfiguration, VALUES, Workload, variants_of};
-use crate::protocol::ladder::textbook::{RECONFIGURE, ReadState};
-use crate::protocol::ladder::{Config, Executes, NO_OP, Rung, Takeover};
-use crate::protocol::{Cluster, Context, MessageKind, NodeId, NodeSet, Quorums, Sequence, Setup, Value};
-use crate::sim::{Event, Packet, Step, World, fingerprint_of};
+use crate::Invariant;
+use crate::interface::workload::{Reconfiguration, VALUES, Workload, variants_of};
+use protocol::ladder::textbook::{RECONFIGURE, ReadState};
+use protocol::ladder::{Config, Executes, NO_OP, Rung, Takeover};
+use protocol::{Cluster, Context, MessageKind, NodeId, NodeSet, Quorums, Sequence, Setup, Value};
+use sim::{Event, Packet, Step, World, fingerprint_of};
 use std::rc::Rc;
 
-impl Config {
-    /// Whether no quorum has a fixed size, so that the rules mean the same with more or fewer servers.
-    pub(super) fn can_resize(&self) -> bool {
-        self.settings().iter().all(|(key, value)| !key.ends_with("-quorum") || value.is_empty())
+/// The number of servers, if the rung or its quorums are designed for one. The rung `five-servers` shows what goes wrong with more.
+pub(super) fn fixed_size(config: &Config) -> Option<u8> {
+    if !super::textbook::can_resize(config)
+        || config.quorums().is_some_and(|quorums| quorums != Quorums::majority(quorums.voters))
+    {
+        return Some(config.servers);
     }
-
-    /// The number of servers, if the rung or its quorums are designed for one. The rung `five-servers` shows what goes wrong with more.
-    pub(super) fn fixed_size(&self) -> Option<u8> {
-        if !self.can_resize()
-            || self.quorums().is_some_and(|quorums| quorums != Quorums::majority(quorums.voters))
-        {
-            return Some(self.servers);
-        }
-        let trusts_accepts = self.rung < Rung::FiveServers
-            && self.executes == Executes::OnAccept
-            && self.takeover != Takeover::Never;
-        (trusts_accepts || self.rung == Rung::SingleServer).then(|| Config::of_rung(self.rung).servers)
-    }
+    let trusts_accepts = config.rung < Rung::FiveServers
+        && config.executes == Executes::OnAccept
+        && config.takeover != Takeover::Never;
+    (trusts_accepts || config.rung == Rung::SingleServer).then(|| Config::of_rung(config.rung).servers)
 }
 
-impl Config {
-    /// Sums up how close a leader is to a stale read, so that the search returns to such states.
-    fn exposure(&self, world: &World, me: NodeId, state: &ReadState) -> u64 {
-        let Some(server) = world.node(me).server().filter(|_| world.node(me).leads()) else {
-            return state.grant.is_some().into();
-        };
-        let mut answered = world.ledger().calls.iter().filter(|call| call.answer.is_some());
-        let misses_write =
-            answered.any(|call| !self.is_read(&call.command) && !server.executed.contains(&call.command));
-        let is_reply = |packet: &Rc<Packet>| (packet.to, packet.message.kind()) == (me, MessageKind::Ack);
-        let has_support =
-            state.holds_lease(Context { config: self, me }) || world.in_flight().iter().any(is_reply);
-        fingerprint_of(&(has_support, world.is_deposed(me), misses_write))
-    }
+/// Sums up how close a leader is to a stale read, so that the search returns to such states.
+fn exposure(config: &Config, world: &World, me: NodeId, state: &ReadState) -> u64 {
+    let Some(server) = world.node(me).server().filter(|_| world.node(me).leads()) else {
+        return state.grant.is_some().into();
+    };
+    let mut answered = world.ledger().calls.iter().filter(|call| call.answer.is_some());
+    let misses_write =
+        answered.any(|call| !config.is_read(&call.command) && !server.executed.contains(&call.command));
+    let is_reply = |packet: &Rc<Packet>| (packet.to, packet.message.kind()) == (me, MessageKind::Ack);
+    let has_support = state.holds_lease(Context { config, me }) || world.in_flight().iter().any(is_reply);
+    fingerprint_of(&(has_support, world.is_deposed(me), misses_write))
 }
 
 impl Workload for Config {
@@ -55,7 +45,7 @@ impl Workload for Config {
             config.set_clients(clients);
             Setup::Ladder(config)
         };
-        if let Some(servers) = self.fixed_size() {
+        if let Some(servers) = fixed_size(self) {
             return [(servers, 0), (servers, 2)].map(cluster).into();
         }
         [(4, 0), (5, 0), (5, 2)].map(cluster).into()
@@ -125,7 +115,7 @@ impl Workload for Config {
     /// Only a server whose ballot is its name can prepare a ballot in which it has already proposed.
     fn detail(&self, world: &World, node: NodeId) -> u64 {
         if let Some(state) = world.node(node).read_state() {
-            return self.exposure(world, node, state);
+            return exposure(self, world, node, state);
         }
         let Some(server) = world.node(node).server().filter(|server| server.is_candidate()) else { return 0 };
         // The server's own log cannot tell: a command that it learns replaces its vote.

@@ -12,12 +12,12 @@
 //! - A promise whose arrival order is irrelevant can be delivered immediately or never. Its leader is elected no later.
 //! - Acceptors are symmetric, because leaders only count them.
 
-use crate::check::interface::abstraction::{Abstraction, Reducible, Reduction, hash_of, sum};
-use crate::check::{Bounds, Goal, Property, Spent};
-use crate::protocol::pmmc::{Acceptor, Config, ElectionPolicy, Guard, Leader, Message, Node, Pvalues};
-use crate::protocol::synod::Adoption;
-use crate::protocol::{self, NodeId, NodeSet};
-use crate::sim::{Event, Packet, World};
+use crate::interface::abstraction::{Abstraction, Reducible, Reduction, hash_of, sum};
+use crate::{Bounds, Goal, Property, Spent};
+use protocol::pmmc::{Acceptor, Config, ElectionPolicy, Guard, Leader, Message, Node, Pvalues};
+use protocol::synod::Adoption;
+use protocol::{NodeId, NodeSet};
+use sim::{Event, Packet, World};
 use std::rc::Rc;
 
 /// Whether the abstraction is sound for a search from this state with these bounds and goals.
@@ -192,7 +192,7 @@ fn reports(accepted: &Pvalues) -> u64 {
 #[cfg(test)]
 mod tests {
     use super::*;
-    use crate::protocol::{Cluster, Setup};
+    use protocol::{Cluster, Setup};
 
     fn applies((key, value): (&str, &str), bounds: &str, property: Property) -> bool {
         let mut config = Config::usual("pmmc").expect("the protocol exists");

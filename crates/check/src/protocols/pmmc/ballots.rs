@@ -1,9 +1,9 @@
 //! Runs whole ballots of Paxos Made Moderately Complex on the first slot, for the ballot search.
 
-use crate::check::interface::driver::{BallotDriver, BallotRun, Start};
-use crate::protocol::pmmc::{Config, Node};
-use crate::protocol::{self, Act, Cluster, MessageKind, NodeId, Setup, Timer};
-use crate::sim::{Event, World};
+use crate::interface::driver::{BallotDriver, BallotRun, Start};
+use protocol::pmmc::{Config, Node};
+use protocol::{Act, Cluster, MessageKind, NodeId, Setup, Timer};
+use sim::{Event, World};
 
 impl BallotDriver for Config {
     fn clusters(&self) -> Vec<Setup> {
@@ -32,7 +32,7 @@ impl BallotDriver for Config {
                 run.discard_messages();
                 run.restart(leader);
             }
-            self.hand_over_command(run, start)?;
+            hand_over_command(self, run, start)?;
             take_act(run, leader, |act| matches!(act, Act::Prepare { .. }));
             if run.world().node(leader).last_ballot(leader) > highest {
                 // A leader that runs for office at once has sent its first prepares before the search began.
@@ -51,24 +51,26 @@ impl BallotDriver for Config {
     }
 }
 
-impl Config {
-    /// Makes a replica propose the leader's command to it. Each leader has its own replica, if there are enough.
-    fn hand_over_command(&self, run: &mut dyn BallotRun, Start { proposer, value }: &Start) -> Option<()> {
-        let (replica, _) =
-            self.replica_ids().zip(self.leader_ids(0)).take_while(|pair| pair.1 <= *proposer).last()?;
-        if run.apply(Event::Fire(replica, Timer::Retransmit)).is_none() {
-            run.apply(Event::Request(replica, value.clone()))?;
-            take_act(run, replica, |act| matches!(act, Act::Propose { .. }));
-        }
-        run.apply(Event::Deliver(run.waiting(MessageKind::Propose, *proposer)?.id))?;
-        // With an election for each slot, the proposal would make the other leader start a ballot of its own.
-        for rival in self.leader_ids(0).filter(|leader| self.elects_per_slot && leader != proposer) {
-            while let Some(packet) = run.waiting(MessageKind::Propose, rival) {
-                run.apply(Event::Drop(packet.id))?;
-            }
-        }
-        Some(())
+/// Makes a replica propose the leader's command to it. Each leader has its own replica, if there are enough.
+fn hand_over_command(
+    config: &Config,
+    run: &mut dyn BallotRun,
+    Start { proposer, value }: &Start,
+) -> Option<()> {
+    let (replica, _) =
+        config.replica_ids().zip(config.leader_ids(0)).take_while(|pair| pair.1 <= *proposer).last()?;
+    if run.apply(Event::Fire(replica, Timer::Retransmit)).is_none() {
+        run.apply(Event::Request(replica, value.clone()))?;
+        take_act(run, replica, |act| matches!(act, Act::Propose { .. }));
     }
+    run.apply(Event::Deliver(run.waiting(MessageKind::Propose, *proposer)?.id))?;
+    // With an election for each slot, the proposal would make the other leader start a ballot of its own.
+    for rival in config.leader_ids(0).filter(|leader| config.elects_per_slot && leader != proposer) {
+        while let Some(packet) = run.waiting(MessageKind::Propose, rival) {
+            run.apply(Event::Drop(packet.id))?;
+        }
+    }
+    Some(())
 }
 
 /// Takes a node's local step of some kind, unless the node has taken it by itself.

@@ -1,16 +1,16 @@
 //! Livelock support for Paxos Made Moderately Complex: ballot canonicalization, and when a leader may retry.
 
-use crate::check::interface::canonical::{CanonicalBallots, Contention, hash_of, sum};
-use crate::protocol::pmmc::{Answers, Command, Config, ElectionPolicy, Leader, Message, Node, Pvalues, Vote};
-use crate::protocol::{self, Act, Ballot, NodeId, NodeSet, Role};
-use crate::sim::{Event, Packet, World};
+use crate::interface::canonical::{CanonicalBallots, Contention, hash_of, sum};
+use protocol::pmmc::{Answers, Command, Config, ElectionPolicy, Leader, Message, Node, Pvalues, Vote};
+use protocol::{Act, Ballot, NodeId, NodeSet, Role};
+use sim::{Event, Packet, World};
 
 impl Contention for Config {
     /// Fingerprints a state. Acceptors of one configuration are symmetric, together with their messages and other
     /// nodes' records of them. Only the highest pvalue per slot matters, as in a promise. Pvalues for a sole command
     /// are omitted because every leader proposes it regardless. Backoff is omitted because it only affects timers.
     fn fingerprint(&self, world: &World) -> u64 {
-        let only = self.only_command(world);
+        let only = only_command(self, world);
         let canonical = canonical(world, only);
         let is_acceptor = |id: NodeId| world.setup().role(id) == Role::Acceptor;
         let messages = messages(world)
@@ -50,7 +50,7 @@ impl Contention for Config {
 
     fn independent_event(&self, world: &World) -> Option<Event> {
         let is_single_command = self.clients == 1 && is_one_command(world);
-        let only = self.only_command(world);
+        let only = only_command(self, world);
         let ask = |client: NodeId| Some(Event::Act(client, *world.acts(client).first()?));
         let is_free = |packet: &Packet, message: &Message| match message {
             // With a single command, all replicas make the same proposal regardless of timing.
@@ -186,13 +186,11 @@ fn is_one_command(world: &World) -> bool {
     all.all(|command| Some(command) == first)
 }
 
-impl Config {
-    /// Returns the only undecided command, provided that no other can be submitted before it is decided and that
-    /// commanders do not count earlier acceptances of it.
-    fn only_command<'a>(&self, world: &'a World) -> Option<&'a Command> {
-        let is_single_client = self.clients == 1 && self.answers != Answers::Command;
-        commands(world).next().filter(|_| is_single_client && is_one_command(world))
-    }
+/// Returns the only undecided command, provided that no other can be submitted before it is decided and that
+/// commanders do not count earlier acceptances of it.
+fn only_command<'a>(config: &Config, world: &'a World) -> Option<&'a Command> {
+    let is_single_client = config.clients == 1 && config.answers != Answers::Command;
+    commands(world).next().filter(|_| is_single_client && is_one_command(world))
 }
 
 /// Returns the ballot that a leader would prepare now, or `None` if it cannot prepare.

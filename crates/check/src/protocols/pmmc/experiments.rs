@@ -1,7 +1,7 @@
 //! Paxos Made Moderately Complex with one rule changed.
 
-use crate::check::definitions::experiment::Experiments;
-use crate::check::{Damage, Experiment, Property, Trouble};
+use crate::definitions::experiment::Experiments;
+use crate::{Damage, Experiment, Property, Trouble};
 
 pub(crate) const EXPERIMENTS: Experiments = Experiments {
     list: &LOG_EXPERIMENTS,

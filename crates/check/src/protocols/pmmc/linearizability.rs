@@ -3,10 +3,10 @@
 //! The replicas' execution order is tried first, as a witness. If it is not a linearization, the algorithm of Wing, Gong
 //! and Lowe searches all orders. Both are exact, so a violation is permanent: later calls begin after it.
 
-use crate::check::Verdict;
-use crate::protocol::store::{Operation, Store};
-use crate::protocol::{Sequence, Setup, Value};
-use crate::sim::{Call, World};
+use crate::Verdict;
+use protocol::store::{Operation, Store};
+use protocol::{Sequence, Setup, Value};
+use sim::{Call, World};
 use std::cell::Cell;
 use std::collections::{BTreeMap, VecDeque};
 use std::rc::Rc;
@@ -160,7 +160,7 @@ fn is_linearizable(setup: &Setup, calls: &[&Call]) -> Option<bool> {
 #[cfg(test)]
 mod tests {
     use super::*;
-    use crate::protocol::NodeId;
+    use protocol::NodeId;
 
     /// Builds a call from its client, command, invocation time and optional timed response.
     fn call(client: u8, command: &str, asked: u32, answer: Option<(&str, u32)>) -> Call {

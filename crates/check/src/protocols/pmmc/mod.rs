@@ -6,17 +6,17 @@ pub(crate) mod canonical;
 pub(crate) mod experiments;
 pub(crate) mod linearizability;
 mod obsolescence;
-pub(crate) mod witness;
+pub mod witness;
 mod workload;
 
-use crate::check::interface::backlog::{Backlog, has_laggard, running};
-use crate::check::interface::checks::{Checks, HasPreset, Milestone};
-use crate::check::interface::standstill::NeededQuorum;
-use crate::check::{Preset, Property};
-use crate::protocol::pmmc::{self, Config, ElectionPolicy, Keeps};
-use crate::protocol::store::Application;
-use crate::protocol::{Cluster, Node, Sequence, Setup};
-use crate::sim::World;
+use crate::interface::backlog::{Backlog, has_laggard, running};
+use crate::interface::checks::{Checks, HasPreset, Milestone};
+use crate::interface::standstill::NeededQuorum;
+use crate::{Preset, Property};
+use protocol::pmmc::{self, Config, ElectionPolicy, Keeps};
+use protocol::store::Application;
+use protocol::{Cluster, Node, Sequence, Setup};
+use sim::World;
 
 /// The properties of a replicated log. The first needs clients.
 const PROPERTIES: [Property; 8] = [
@@ -30,7 +30,7 @@ const PROPERTIES: [Property; 8] = [
     Property::LearnedIsChosen,
 ];
 
-pub(super) fn checks(config: &Config) -> Checks<'_> {
+pub fn checks(config: &Config) -> Checks<'_> {
     Checks {
         properties: &PROPERTIES[usize::from(config.clients == 0)..],
         records_promises: true,

@@ -1,10 +1,9 @@
 //! The messages of Paxos Made Moderately Complex that no shortest run delivers.
 
-use crate::check::Bounds;
-use crate::check::interface::checks::Obsolescence;
-use crate::protocol;
-use crate::protocol::pmmc::{Answers, Config, ElectionPolicy, Guard, Message, Node};
-use crate::sim::{Packet, World};
+use crate::Bounds;
+use crate::interface::checks::Obsolescence;
+use protocol::pmmc::{Answers, Config, ElectionPolicy, Guard, Message, Node};
+use sim::{Packet, World};
 
 impl Obsolescence for Config {
     fn is_obsolete(&self, packet: &Packet, receiver: &protocol::Node, root: &World, bounds: &Bounds) -> bool {

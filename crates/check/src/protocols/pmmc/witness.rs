@@ -3,14 +3,14 @@
 //! A leader proposes whatever it last heard of, and a replica fills slots in order. Both are therefore restarted when
 //! their earlier proposals are in the way.
 
-use crate::check::logs::LogTarget;
-use crate::check::logs::player::Player;
-use crate::check::logs::search::PlannedBallot;
-use crate::protocol::pmmc::{self, Config, Guard};
-use crate::protocol::store::Application;
-use crate::protocol::synod::Adoption;
-use crate::protocol::{Act, Ballot, MessageKind, Node, NodeId, NodeSet, Setup, Value};
-use crate::sim::{Event, History, Packet};
+use crate::logs::LogTarget;
+use crate::logs::player::Player;
+use crate::logs::search::PlannedBallot;
+use protocol::pmmc::{self, Config, Guard};
+use protocol::store::Application;
+use protocol::synod::Adoption;
+use protocol::{Act, Ballot, MessageKind, Node, NodeId, NodeSet, Setup, Value};
+use sim::{Event, History, Packet};
 
 const REPLICA: NodeId = NodeId(0);
 
@@ -22,13 +22,13 @@ pub(crate) fn for_table(target: &LogTarget, plan: &[PlannedBallot]) -> History {
     (config.application, config.keeps_latest, config.guard) = (Application::Nothing, true, Guard::AtLeast);
     config.window = u32::try_from(LogTarget::SLOTS_MAX).expect("a small number");
     // The palette follows the settings.
-    crate::protocol::Cluster::set(&mut config, "clients", "0").expect("the setting is valid");
+    protocol::Cluster::set(&mut config, "clients", "0").expect("the setting is valid");
     let ballot = |round| Ballot { round, proposer: NodeId(1) };
     witness(&config, target, plan, ballot).expect("the simulator confirms every plan")
 }
 
 /// Returns the key of a setting that the search over logs or its runs do not support.
-pub(crate) fn unsupported_setting(config: &Config) -> Option<&'static str> {
+pub fn unsupported_setting(config: &Config) -> Option<&'static str> {
     let settings = [
         ("accept", config.guard == Guard::Any),
         ("ballots", config.adopts_every),
@@ -47,7 +47,7 @@ pub(crate) fn unsupported_setting(config: &Config) -> Option<&'static str> {
 }
 
 /// Returns the run of a plan, if it ends in the target. `ballot` maps the plan's ballot numbers to the cluster's ballots.
-pub(crate) fn witness(
+pub fn witness(
     config: &Config,
     target: &LogTarget,
     plan: &[PlannedBallot],

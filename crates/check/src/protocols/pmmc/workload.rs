@@ -1,11 +1,11 @@
 //! The clusters, commands and invariants of Paxos Made Moderately Complex for the random search.
 
-use crate::check::Invariant;
-use crate::check::interface::workload::{VALUES, Workload, variants_of};
-use crate::protocol::pmmc::{Command, Config, Message, Node, Replica, Rule};
-use crate::protocol::store::{Application, Operation};
-use crate::protocol::{self, Cluster, NodeSet, Role, Setup};
-use crate::sim::{Event, Packet, Step, World};
+use crate::Invariant;
+use crate::interface::workload::{VALUES, Workload, variants_of};
+use protocol::pmmc::{Command, Config, Message, Node, Replica, Rule};
+use protocol::store::{Application, Operation};
+use protocol::{Cluster, NodeSet, Role, Setup};
+use sim::{Event, Packet, Step, World};
 
 /// The maximum number of calls in a run. More concurrent calls make the linearizability check slow.
 const CALLS_MAX: usize = 5;
@@ -65,47 +65,45 @@ impl Workload for Config {
 
     fn broken_invariant(&self, world: &World, step: &Step) -> Option<Invariant> {
         let protocol::Node::Pmmc(Node::Replica(replica)) = world.node(step.place()?) else { return None };
-        if step.sent.iter().any(|packet| self.is_misdirected(world, packet)) {
+        if step.sent.iter().any(|packet| is_misdirected(self, world, packet)) {
             return Some(Invariant::KnownConfiguration);
         }
         let is_queued =
             |(_, rule): &(_, protocol::Rule)| matches!(rule.try_into(), Ok(&Rule::HearRequest { .. }));
         let is_ignored = matches!(step.event, Event::Request(..)) && !step.rules.iter().any(is_queued);
-        (is_ignored || self.has_executed_wrongly(replica)).then_some(Invariant::ExactlyOnce)
+        (is_ignored || has_executed_wrongly(self, replica)).then_some(Invariant::ExactlyOnce)
     }
 }
 
-impl Config {
-    /// Whether a proposal goes to another configuration than the log gives its slot, or before the log has settled that.
-    fn is_misdirected(&self, world: &World, packet: &Packet) -> bool {
-        let protocol::Message::Pmmc(Message::Propose(slot, _)) = packet.message else { return false };
-        if self.configurations == 1 {
-            return false;
-        }
-        let mut configuration = 0;
-        for earlier in self.first_slot..(slot + 1).saturating_sub(self.window) {
-            let Some(chosen) = world.ledger().slots.page(earlier).and_then(|page| page.chosen.first()) else {
-                return true;
-            };
-            if let Operation::Reconfigure(number) = self.operation(&chosen.value)
-                && (1..=self.configurations).contains(&number)
-            {
-                configuration = number - 1;
-            }
-        }
-        !self.leader_ids(configuration).any(|leader| leader == packet.to)
+/// Whether a proposal goes to another configuration than the log gives its slot, or before the log has settled that.
+fn is_misdirected(config: &Config, world: &World, packet: &Packet) -> bool {
+    let protocol::Message::Pmmc(Message::Propose(slot, _)) = packet.message else { return false };
+    if config.configurations == 1 {
+        return false;
     }
+    let mut configuration = 0;
+    for earlier in config.first_slot..(slot + 1).saturating_sub(config.window) {
+        let Some(chosen) = world.ledger().slots.page(earlier).and_then(|page| page.chosen.first()) else {
+            return true;
+        };
+        if let Operation::Reconfigure(number) = config.operation(&chosen.value)
+            && (1..=config.configurations).contains(&number)
+        {
+            configuration = number - 1;
+        }
+    }
+    !config.leader_ids(configuration).any(|leader| leader == packet.to)
+}
 
-    /// Whether the executed commands differ from the decided ones, each taken once. A replica that has installed a
-    /// snapshot or discarded decisions cannot be checked.
-    fn has_executed_wrongly(&self, replica: &Replica) -> bool {
-        let mut decided: Vec<&Command> = Vec::new();
-        for slot in self.first_slot..replica.slot_out {
-            let Some(command) = replica.decisions.get(slot) else { return false };
-            if !self.is_filler(&command.value) && !decided.contains(&command) {
-                decided.push(command);
-            }
+/// Whether the executed commands differ from the decided ones, each taken once. A replica that has installed a
+/// snapshot or discarded decisions cannot be checked.
+fn has_executed_wrongly(config: &Config, replica: &Replica) -> bool {
+    let mut decided: Vec<&Command> = Vec::new();
+    for slot in config.first_slot..replica.slot_out {
+        let Some(command) = replica.decisions.get(slot) else { return false };
+        if !config.is_filler(&command.value) && !decided.contains(&command) {
+            decided.push(command);
         }
-        !decided.into_iter().rev().map(|command| &command.value).eq(replica.executed.latest_first())
     }
+    !decided.into_iter().rev().map(|command| &command.value).eq(replica.executed.latest_first())
 }

@@ -2,11 +2,11 @@
 
 use super::outlook::commit_ceiling;
 use super::servers;
-use crate::check::interface::backlog::Backlog;
-use crate::check::interface::standstill::NeededQuorum;
-use crate::protocol::raft::{Config, Server};
-use crate::protocol::{Link, Node, NodeId, saturating_u32};
-use crate::sim::{World, is_client_waiting};
+use crate::interface::backlog::Backlog;
+use crate::interface::standstill::NeededQuorum;
+use protocol::raft::{Config, Server};
+use protocol::{Link, Node, NodeId, saturating_u32};
+use sim::{World, is_client_waiting};
 
 impl Backlog for Config {
     /// A client is owed an answer, and a server every entry that has been applied anywhere. Any other command is owed only

@@ -1,10 +1,10 @@
 //! Raft with one rule changed. Each experiment starts with S1 as the leader of three servers.
 
-use crate::check::definitions::experiment::{Experiments, Opening};
-use crate::check::{Damage, Experiment, Property, Trouble};
-use crate::protocol::raft::{Config, KEY};
-use crate::protocol::{Cluster, MessageKind, NodeId, Timer, Value};
-use crate::sim::{Event, History};
+use crate::definitions::experiment::{Experiments, Opening};
+use crate::{Damage, Experiment, Property, Trouble};
+use protocol::raft::{Config, KEY};
+use protocol::{Cluster, MessageKind, NodeId, Timer, Value};
+use sim::{Event, History};
 
 pub(super) const EXPERIMENTS: Experiments =
     Experiments { list: &LIST, openings: &OPENINGS, ..Experiments::NONE };

@@ -2,21 +2,21 @@
 
 mod backlog;
 mod experiments;
-pub(crate) mod outlook;
+pub mod outlook;
 pub(crate) mod properties;
-pub(crate) mod reach;
+pub mod reach;
 mod servers;
 mod workload;
 
-use crate::check::interface::checks::{Checks, HasPreset, Milestone, NoLivelock, Obsolescence};
-use crate::check::interface::standstill::NeededQuorum;
-use crate::check::{Bounds, Preset};
-use crate::protocol::raft::{Body, Bug, Config, Message, State};
-use crate::protocol::{self, Node, Setup};
-use crate::sim::{Packet, World};
+use crate::interface::checks::{Checks, HasPreset, Milestone, NoLivelock, Obsolescence};
+use crate::interface::standstill::NeededQuorum;
+use crate::{Bounds, Preset};
+use protocol::raft::{Body, Bug, Config, Message, State};
+use protocol::{Node, Setup};
 use servers::{server, servers};
+use sim::{Packet, World};
 
-pub(super) fn checks(config: &Config) -> Checks<'_> {
+pub fn checks(config: &Config) -> Checks<'_> {
     Checks {
         properties: &properties::ALL,
         records_promises: false,

@@ -3,11 +3,9 @@
 //! Each argument is sound but incomplete: what it does not rule out may still be impossible.
 
 use super::{server, servers};
-use crate::protocol::raft::{
-    Body, Bug, Config, Entry, EntryId, Index, Log, Message, Rpc, Server, State, Term,
-};
-use crate::protocol::{self, Link, MessageKind, NodeId, NodeSet, Setup, saturating_u32};
-use crate::sim::{Packet, World, is_client_waiting};
+use protocol::raft::{Body, Bug, Config, Entry, EntryId, Index, Log, Message, Rpc, Server, State, Term};
+use protocol::{Link, MessageKind, NodeId, NodeSet, Setup, saturating_u32};
+use sim::{Packet, World, is_client_waiting};
 
 /// The calls and replies in flight.
 fn rpcs(world: &World) -> impl Iterator<Item = (&Packet, &Rpc)> {
@@ -38,7 +36,7 @@ pub(super) fn commit_ceiling(world: &World, id: NodeId) -> Index {
 }
 
 /// Returns a bound on the commit indexes of these servers, if no new command arrives and no other server sends anything.
-pub(crate) fn commit_ceiling_among(world: &World, group: NodeSet) -> Index {
+pub fn commit_ceiling_among(world: &World, group: NodeSet) -> Index {
     let has_request = world.in_flight().iter().any(|packet| packet.message.kind() == MessageKind::Request);
     let Setup::Raft(config) = &**world.setup() else { return Index::MAX };
     if has_request || is_client_waiting(world) || config.has(Bug::CommitsOldTerms) {
@@ -74,7 +72,7 @@ fn may_be_confirmed(world: &World, config: &Config, id: NodeId, group: NodeSet) 
 }
 
 /// The futures of a state in which servers may also restart, links may heal, and leaders may get new commands.
-pub(crate) struct Outlook<'a> {
+pub struct Outlook<'a> {
     world: &'a World,
     config: &'a Config,
 }

@@ -2,10 +2,10 @@
 //! their violations.
 
 use super::{server, servers};
-use crate::check::{Property, Verdict};
-use crate::protocol::raft::{Index, Log, Server};
-use crate::protocol::{Fact, Node, NodeId};
-use crate::sim::{World, fingerprint_of};
+use crate::{Property, Verdict};
+use protocol::raft::{Index, Log, Server};
+use protocol::{Fact, Node, NodeId};
+use sim::{World, fingerprint_of};
 
 pub(crate) const ALL: [Property; 6] = [
     Property::ElectionSafety,

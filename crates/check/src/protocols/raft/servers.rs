@@ -1,8 +1,8 @@
 //! Finds the Raft servers in a state.
 
-use crate::protocol::raft::Server;
-use crate::protocol::{Node, NodeId};
-use crate::sim::World;
+use protocol::raft::Server;
+use protocol::{Node, NodeId};
+use sim::World;
 
 pub(super) fn server(node: &Node) -> Option<&Server> {
     Server::of(node)

@@ -1,11 +1,11 @@
 //! Raft's clusters and commands for the searches, and what the random search tells apart.
 
 use super::{server, servers};
-use crate::check::Invariant;
-use crate::check::interface::workload::{VALUES, Workload, variants_of};
-use crate::protocol::raft::{Config, State};
-use crate::protocol::{MessageKind, NodeId, NodeSet, Set, Setup, Value};
-use crate::sim::{Step, World, fingerprint_of};
+use crate::Invariant;
+use crate::interface::workload::{VALUES, Workload, variants_of};
+use protocol::raft::{Config, State};
+use protocol::{MessageKind, NodeId, NodeSet, Set, Setup, Value};
+use sim::{Step, World, fingerprint_of};
 
 const COMMANDS: [&str; Config::SERVERS_MAX] = ["x", "y", "z", "u", "v", "w", "t"];
 

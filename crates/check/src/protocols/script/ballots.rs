@@ -1,9 +1,9 @@
 //! Runs whole ballots of a student's code for the ballot search.
 
-use crate::check::interface::driver::{BallotDriver, BallotRun, Signature, Start};
-use crate::protocol::script::Config;
-use crate::protocol::{Act, Cluster, Context, NodeId, Role, Setup};
-use crate::sim::{Event, World};
+use crate::interface::driver::{BallotDriver, BallotRun, Signature, Start};
+use protocol::script::Config;
+use protocol::{Act, Cluster, Context, NodeId, Role, Setup};
+use sim::{Event, World};
 
 /// The first ballot is 8 or 9. The ballots then cross from 9 to 10, where the keys of a map sort differently from numbers.
 const FIRST_ROUND: u32 = 8;

@@ -2,15 +2,15 @@
 
 mod ballots;
 
-use crate::check::definitions::experiment::Experiments;
-use crate::check::interface::backlog::Backlog;
-use crate::check::interface::checks::{Checks, HasPreset, Milestone, NoLivelock};
-use crate::check::interface::standstill::NeededQuorum;
-use crate::check::interface::workload::Workload;
-use crate::check::{Invariant, Preset, Property};
-use crate::protocol::script::{Config, Rule};
-use crate::protocol::{Act, Node, Proposal, Setup};
-use crate::sim::{Event, Step, World};
+use crate::definitions::experiment::Experiments;
+use crate::interface::backlog::Backlog;
+use crate::interface::checks::{Checks, HasPreset, Milestone, NoLivelock};
+use crate::interface::standstill::NeededQuorum;
+use crate::interface::workload::Workload;
+use crate::{Invariant, Preset, Property};
+use protocol::script::{Config, Rule};
+use protocol::{Act, Node, Proposal, Setup};
+use sim::{Event, Step, World};
 
 /// Only outcomes decide a verdict. A safe program need not keep the lemmas of the usual proof, so they only guide the search.
 const PROPERTIES: [Property; 4] =
@@ -19,7 +19,7 @@ const PROPERTIES: [Property; 4] =
 /// The highest ballot in a random run. With few ballots, runs are short and most handler calls are cached.
 const BALLOT_MAX: u32 = 6;
 
-pub(super) fn checks(config: &Config) -> Checks<'_> {
+pub fn checks(config: &Config) -> Checks<'_> {
     Checks {
         properties: &PROPERTIES,
         records_promises: true,

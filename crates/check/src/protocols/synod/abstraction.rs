@@ -23,14 +23,14 @@
 //! delayed forever, which lets a proposer form a quorum that is unaware of another acceptor's vote.
 
 use super::canonical::proposer;
-use crate::check::interface::abstraction::{Abstraction, Reducible, Reduction, hash_of, sum};
-use crate::check::{Bounds, Goal, Property, Spent};
-use crate::protocol::synod::{
+use crate::interface::abstraction::{Abstraction, Reducible, Reduction, hash_of, sum};
+use crate::{Bounds, Goal, Property, Spent};
+use protocol::synod::{
     Accepting, Adoption, Choice, Config, Counting, Layout, Learning, Learns, Message, Node, Promises,
     Rejections, Repeats, Setting,
 };
-use crate::protocol::{self, Ballot, NodeId, NodeSet, Numbering, Phase, Proposal, Role, Value};
-use crate::sim::{Event, Packet, World};
+use protocol::{Ballot, NodeId, NodeSet, Numbering, Phase, Proposal, Role, Value};
+use sim::{Event, Packet, World};
 use std::rc::Rc;
 
 /// The information that the goals depend on, besides the chosen values.

@@ -1,10 +1,10 @@
 //! Runs whole ballots of single-decree Paxos for the ballot search.
 
-use crate::check::interface::driver::{BallotDriver, BallotRun, Start};
-use crate::check::interface::workload::Workload;
-use crate::protocol::synod::{Config, Layout};
-use crate::protocol::{Act, NodeId, Phase, Setup};
-use crate::sim::{Event, World};
+use crate::interface::driver::{BallotDriver, BallotRun, Start};
+use crate::interface::workload::Workload;
+use protocol::synod::{Config, Layout};
+use protocol::{Act, NodeId, Phase, Setup};
+use sim::{Event, World};
 
 impl BallotDriver for Config {
     fn clusters(&self) -> Vec<Setup> {

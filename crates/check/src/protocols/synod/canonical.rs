@@ -1,9 +1,9 @@
 //! Livelock support for single-decree Paxos: ballot canonicalization, and when a proposer may retry.
 
-use crate::check::interface::canonical::{CanonicalBallots, Contention, hash_of, sum};
-use crate::protocol::synod::{Acceptor, Config, Layout, Message, Node, Proposer};
-use crate::protocol::{self, Ballot, NodeId, NodeSet, Phase, Proposal};
-use crate::sim::{Event, Packet, World};
+use crate::interface::canonical::{CanonicalBallots, Contention, hash_of, sum};
+use protocol::synod::{Acceptor, Config, Layout, Message, Node, Proposer};
+use protocol::{Ballot, NodeId, NodeSet, Phase, Proposal};
+use sim::{Event, Packet, World};
 
 impl Contention for Config {
     fn fingerprint(&self, world: &World) -> u64 {

@@ -12,9 +12,9 @@
 //! compares it with a search.
 
 use super::pending::{Candidate, candidates, wanted_value};
-use crate::protocol::synod::{Adoption, Config, Setting, SettingKind};
-use crate::protocol::{Ballot, NodeId, NodeSet, Proposal, Setup, Value};
-use crate::sim::World;
+use protocol::synod::{Adoption, Config, Setting, SettingKind};
+use protocol::{Ballot, NodeId, NodeSet, Proposal, Setup, Value};
+use sim::World;
 
 /// The values that can still be chosen.
 #[derive(Clone, Debug, PartialEq, Eq)]

@@ -1,9 +1,9 @@
 //! Single-decree Paxos with one rule changed.
 
-use crate::check::definitions::experiment::Experiments;
-use crate::check::{Damage, Experiment, Property, Trouble};
-use crate::protocol::synod::Config;
-use crate::protocol::{Numbering, Setup};
+use crate::definitions::experiment::Experiments;
+use crate::{Damage, Experiment, Property, Trouble};
+use protocol::synod::Config;
+use protocol::{Numbering, Setup};
 
 pub(crate) const EXPERIMENTS: Experiments = Experiments {
     list: &LIST,

@@ -4,9 +4,9 @@
 //! proposed. In a run, messages can be lost and proposers are constrained by their own state.
 
 use super::refinement::{Natural, SpecMessage, SpecState, Taken, natural, shown_safe};
-use crate::protocol::synod::Config;
-use crate::protocol::{Node, NodeId, Phase, Setup, Value};
-use crate::sim::World;
+use protocol::synod::Config;
+use protocol::{Node, NodeId, Phase, Setup, Value};
+use sim::World;
 
 /// The reason why no event performs an action that the specification enables.
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]

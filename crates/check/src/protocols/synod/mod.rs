@@ -7,17 +7,17 @@ pub(crate) mod choosable;
 pub(crate) mod experiments;
 pub(crate) mod idle;
 pub(crate) mod pending;
-pub(crate) mod reach;
+pub mod reach;
 pub(crate) mod refinement;
 
-use crate::check::interface::backlog::{Backlog, running};
-use crate::check::interface::checks::{Checks, HasPreset, Milestone};
-use crate::check::interface::standstill::NeededQuorum;
-use crate::check::interface::workload::{VALUES, Workload, competing_servers, variants_of};
-use crate::check::{Preset, Property};
-use crate::protocol::synod::{Adoption, Config, Counting, Layout, Proposes};
-use crate::protocol::{Cluster, Node, Numbering, Setup, Value};
-use crate::sim::World;
+use crate::interface::backlog::{Backlog, running};
+use crate::interface::checks::{Checks, HasPreset, Milestone};
+use crate::interface::standstill::NeededQuorum;
+use crate::interface::workload::{VALUES, Workload, competing_servers, variants_of};
+use crate::{Preset, Property};
+use protocol::synod::{Adoption, Config, Counting, Layout, Proposes};
+use protocol::{Cluster, Node, Numbering, Setup, Value};
+use sim::World;
 
 /// The safety requirements of *Paxos Made Simple* §2.1 and their supporting invariants.
 const PROPERTIES: [Property; 6] = [
@@ -41,7 +41,7 @@ const WITH_SERVERS: [Property; 8] = [
     Property::SafeProposals,
 ];
 
-pub(super) fn checks(config: &Config) -> Checks<'_> {
+pub fn checks(config: &Config) -> Checks<'_> {
     Checks {
         properties: match config.layout {
             Layout::Apart => &PROPERTIES,

@@ -4,9 +4,9 @@
 //! A promise reports only votes in lower ballots. One pass from the lowest ballot upwards therefore knows
 //! every report that a proposer may get, and so every value that it may propose.
 
-use crate::protocol::synod::{Adoption, Config, Message, Proposer};
-use crate::protocol::{self, Ballot, NodeId, NodeSet, Phase, Proposal, Value};
-use crate::sim::World;
+use protocol::synod::{Adoption, Config, Message, Proposer};
+use protocol::{Ballot, NodeId, NodeSet, Phase, Proposal, Value};
+use sim::World;
 
 /// A pending proposal in an existing ballot.
 #[derive(Clone, Debug, PartialEq, Eq)]

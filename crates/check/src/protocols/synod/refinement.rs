@@ -4,9 +4,9 @@
 //! The specification's message set only grows and includes lost messages. It cannot be derived from one simulator
 //! state, so `SpecState` is accumulated along the run. The specification omits proposer and learner state.
 
-use crate::protocol::synod::{Config, Message};
-use crate::protocol::{self, Ballot, Map, NodeId, NodeSet, Numbering, Proposal, Set, Setup, Value};
-use crate::sim::{Event, Packet, Step, World};
+use protocol::synod::{Config, Message};
+use protocol::{Ballot, Map, NodeId, NodeSet, Numbering, Proposal, Set, Setup, Value};
+use sim::{Event, Packet, Step, World};
 use std::rc::Rc;
 
 /// A ballot of the specification: a natural number, ordered like the run's ballots.

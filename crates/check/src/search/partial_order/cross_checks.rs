@@ -2,9 +2,9 @@
 #![doc(hidden)]
 
 use super::{EncodedState, Interner, Outcome, PartialOrderSearch, Strategy as _, VisitedSet};
-use crate::check::{Bounds, Experiment, Finder, Goal, Preset, Property, Search, Spent};
-use crate::protocol::{Setup, Value};
-use crate::sim::{Event, RandomSchedule, Schedule, World};
+use crate::{Bounds, Experiment, Finder, Goal, Preset, Property, Search, Spent};
+use protocol::{Setup, Value};
+use sim::{Event, RandomSchedule, Schedule, World};
 use std::collections::BTreeMap;
 
 /// The distance to each combination of ledger and visible node states. Safety goals depend on nothing else.
@@ -78,14 +78,16 @@ fn preset(key: &str) -> (Preset, World) {
     (preset, root)
 }
 
-pub fn reduction_preserves_distances_for_every_preset_in_ci() {
+#[test]
+fn reduction_preserves_distances_for_every_preset_in_ci() {
     for key in Setup::KEYS {
         let (preset, root) = preset(key);
         assert_same_distances(key, &root, preset.bounds, 100_000);
     }
 }
 
-pub fn reduction_preserves_distances_with_faults_and_mid_run_in_ci() {
+#[test]
+fn reduction_preserves_distances_with_faults_and_mid_run_in_ci() {
     for (key, seed) in Setup::KEYS.into_iter().zip(0..) {
         let mut root = preset(key).1;
         let schedule = Schedule::Random(RandomSchedule::calm(seed));
@@ -106,7 +108,8 @@ pub fn reduction_preserves_distances_with_faults_and_mid_run_in_ci() {
     }
 }
 
-pub fn reduction_preserves_distances_with_changed_rules_in_ci() {
+#[test]
+fn reduction_preserves_distances_with_changed_rules_in_ci() {
     for experiment in Experiment::all() {
         let root = World::clone(experiment.start().expect("the cluster is valid").world());
         assert_same_distances(experiment.key, &root, experiment.bounds(), 50_000);
@@ -133,7 +136,8 @@ fn variants(setup: &Setup) -> Vec<(String, Setup)> {
 }
 
 /// One acceptor keeps the runs short enough to reach decisions and second ballots.
-pub fn reduction_preserves_distances_for_every_pmmc_option() {
+#[test]
+fn reduction_preserves_distances_for_every_pmmc_option() {
     let mut small = preset("pmmc").0.setup;
     small.cluster_mut().set("acceptors", "1").expect("the setting is valid");
     for (name, setup) in variants(&small) {
@@ -151,7 +155,8 @@ pub fn reduction_preserves_distances_for_every_pmmc_option() {
 }
 
 /// Some variants need their protocol's abstraction to fit in memory, so this searches for the last 12 steps.
-pub fn unsafe_experiments_yield_shortest_counterexamples_in_ci() {
+#[test]
+fn unsafe_experiments_yield_shortest_counterexamples_in_ci() {
     let play = |root: World, events: &[Event]| {
         events.iter().fold(root, |world, event| world.step(event).expect("the event is enabled").0)
     };
@@ -183,7 +188,8 @@ pub fn unsafe_experiments_yield_shortest_counterexamples_in_ci() {
     }
 }
 
-pub fn reduced_search_finds_shortest_one_leader_violation() {
+#[test]
+fn reduced_search_finds_shortest_one_leader_violation() {
     for key in ["election", "multi-paxos", "pmmc"] {
         let (preset, root) = preset(key);
         let goals = vec![Goal::Breaks(Property::OneLeader)];

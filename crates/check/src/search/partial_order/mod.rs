@@ -21,8 +21,8 @@
 //! Obsolete messages, including those to crashed nodes, are discarded only if no node can restart. Symmetry
 //! is not used. The tests compare the distance to every visible state with that in an unreduced search.
 
-#[cfg(feature = "cross-checks")]
-pub(crate) mod cross_checks;
+#[cfg(test)]
+mod cross_checks;
 mod transactions;
 
 use super::code::{EncodedState, Frontier};
@@ -33,9 +33,9 @@ use super::outcome::{Outcome, SearchProgress};
 use super::steps::pair;
 use super::strategy::{Strategy, exhausted};
 use super::visited::VisitedSet;
-use crate::check::{Bounds, Goal, Spent, checks};
-use crate::protocol::saturating_u32;
-use crate::sim::{Event, World};
+use crate::{Bounds, Goal, Spent, checks};
+use protocol::saturating_u32;
+use sim::{Event, World};
 use std::collections::VecDeque;
 use transactions::Transactions;
 

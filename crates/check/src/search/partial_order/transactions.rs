@@ -1,11 +1,11 @@
 //! Enumerates the transactions of a node. They depend only on its state, its inbox, the budget and whether its lease
 //! timer may expire, so each combination is computed once.
 
-use crate::check::search::code::EncodedState;
-use crate::check::search::interner::{Cause, Interner, Kind};
-use crate::check::search::memo::Memo;
-use crate::protocol::NodeId;
-use crate::sim::fingerprint_of;
+use crate::search::code::EncodedState;
+use crate::search::interner::{Cause, Interner, Kind};
+use crate::search::memo::Memo;
+use protocol::NodeId;
+use sim::fingerprint_of;
 use std::ops::Range;
 
 /// If silent steps lead to more states than this, the node takes single steps instead.

@@ -1,9 +1,9 @@
 //! Converts HTML elements into blocks and inlines: tables, preformatted text, anchors and emphasis.
 
 use super::{DEPTH_MAX, Reader};
-use crate::lesson::ReferenceSyntax;
-use crate::lesson::parsing::html::{self, Element, Tag};
-use crate::lesson::prose::{Alignment, Block, Cell, Inline, TextStyle};
+use crate::ReferenceSyntax;
+use crate::parsing::html::{self, Element, Tag};
+use crate::prose::{Alignment, Block, Cell, Inline, TextStyle};
 use std::ops::Range;
 
 /// The most rows or columns that one cell may span.

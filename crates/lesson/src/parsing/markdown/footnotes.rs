@@ -1,7 +1,7 @@
 //! Numbers footnotes and places their text, which may be defined later in the source.
 
 use super::Reader;
-use crate::lesson::prose::{Block, Inline};
+use crate::prose::{Block, Inline};
 
 impl Reader<'_, '_> {
     pub(super) fn cite(&mut self, label: String) -> Inline {

@@ -1,11 +1,11 @@
 //! Reads inline content: emphasis, formulas, links and pictures.
 
 use super::{DEPTH_MAX, Reader};
-use crate::lesson::catalogue::syllabus::Destination;
-use crate::lesson::parsing::mask::{HIDDEN, formula, unmask};
-use crate::lesson::parsing::{html, lint};
-use crate::lesson::prose::{Inline, MathStyle, TextStyle};
-use crate::lesson::{Reference, ReferenceSyntax};
+use crate::catalogue::syllabus::Destination;
+use crate::parsing::mask::{HIDDEN, formula, unmask};
+use crate::parsing::{html, lint};
+use crate::prose::{Inline, MathStyle, TextStyle};
+use crate::{Reference, ReferenceSyntax};
 use pulldown_cmark::{Event, LinkType, Tag};
 use std::ops::Range;
 
@@ -190,7 +190,7 @@ fn append(content: &mut Vec<Inline>, inline: Inline) {
 }
 
 /// Whether a link is relative or uses the `http`, `https` or `mailto` scheme.
-pub(in crate::lesson) fn is_safe(url: &str) -> bool {
+pub(crate) fn is_safe(url: &str) -> bool {
     !url.split('#').next().unwrap_or_default().contains(':')
         || ["https://", "http://", "mailto:"].iter().any(|start| url.to_lowercase().starts_with(start))
 }

@@ -1,10 +1,10 @@
 //! Reads the elements whose content is parsed again as Markdown: `<details>`, callouts and HTML blocks.
 
 use super::{DEPTH_MAX, Reader};
-use crate::lesson::parsing::html;
-use crate::lesson::parsing::mask::{HIDDEN, has_lesson_block, mask};
-use crate::lesson::prose::{Block, Inline};
-use crate::lesson::source::Span;
+use crate::parsing::html;
+use crate::parsing::mask::{HIDDEN, has_lesson_block, mask};
+use crate::prose::{Block, Inline};
+use crate::source::Span;
 use std::ops::Range;
 
 impl Reader<'_, '_> {

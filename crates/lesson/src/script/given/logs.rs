@@ -1,14 +1,14 @@
 //! Given logs: their notation, and the run that leads to them.
 
 use super::{Failure, assignments, spend};
-use crate::check::logs::{LogObstacle, LogTarget};
-use crate::check::{LastVote, ladder_witness, pmmc_witness};
-use crate::lesson::LessonError;
-use crate::lesson::script::pattern::{self, Number};
-use crate::lesson::source::{Place, Span};
-use crate::protocol::{Ballot, FieldKey, NodeId, Setup, Value};
-use crate::sim::History;
-use crate::text::{Notation, say};
+use crate::LessonError;
+use crate::script::pattern::{self, Number};
+use crate::source::{Place, Span};
+use check::logs::{LogObstacle, LogTarget};
+use check::{LastVote, ladder_witness, pmmc_witness};
+use protocol::{Ballot, FieldKey, NodeId, Setup, Value};
+use sim::History;
+use text::{Notation, say};
 
 /// The votes in every slot, and the promises.
 #[derive(Clone, Debug, PartialEq, Eq)]
@@ -180,7 +180,7 @@ impl Logs {
                 say("lesson-impossible-slot", &args)
             }
             LogObstacle::Ballot(rank) => {
-                let notation = Notation { setup: &self.setup, terms: crate::text::Terms::Standard };
+                let notation = Notation { setup: &self.setup, terms: text::Terms::Standard };
                 say("lesson-impossible-ballot", &[("ballot", notation.ballot(self.ballot(*rank)).into())])
             }
         }

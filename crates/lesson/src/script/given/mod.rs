@@ -5,13 +5,13 @@ mod raft;
 mod votes;
 
 use super::{names, pattern};
-use crate::check::VoteTable;
-use crate::lesson::LessonError;
-use crate::lesson::source::{Place, Span};
-use crate::protocol::{FieldKey, Setup};
-use crate::sim::{Event, History};
-use crate::text::{Notation, say};
+use crate::LessonError;
+use crate::source::{Place, Span};
+use check::VoteTable;
+use protocol::{FieldKey, Setup};
+use sim::{Event, History};
 use std::cell::Cell;
+use text::{Notation, say};
 
 /// The number of tables that all searches of one lesson may visit together.
 const LESSON_STATES_MAX: u32 = 2 * VoteTable::STATES_MAX;
@@ -22,7 +22,7 @@ thread_local! {
 }
 
 /// Parses or plays a lesson with one budget for all its searches.
-pub(in crate::lesson) fn with_search_budget<T>(act: impl FnOnce() -> T) -> T {
+pub(crate) fn with_search_budget<T>(act: impl FnOnce() -> T) -> T {
     let outer = BUDGET.replace(Some(LESSON_STATES_MAX));
     let result = act();
     BUDGET.set(outer);
@@ -61,7 +61,7 @@ enum States {
 }
 
 /// Parses lists such as `A1: accepted = (1, x), promised = 2; A2: accepted = none`.
-pub(in crate::lesson) fn parse<'a>(
+pub(crate) fn parse<'a>(
     notation: &Notation<'_>,
     place: Place,
     lists: impl IntoIterator<Item = Span<'a>>,
@@ -113,7 +113,7 @@ impl AcceptorStates {
         }
     }
 
-    pub(in crate::lesson) fn events(&self, place: Place) -> Result<Vec<Event>, LessonError> {
+    pub(crate) fn events(&self, place: Place) -> Result<Vec<Event>, LessonError> {
         match self.search() {
             Ok(run) => Ok(run.events().cloned().collect()),
             Err(Failure::Unreachable(why)) => Err(place.error("lesson-impossible", &[("why", why.into())])),
@@ -124,7 +124,7 @@ impl AcceptorStates {
     }
 
     /// Describes the search result if it contradicts the lesson's expectation, or confirms nothing.
-    pub(in crate::lesson) fn contradiction(&self, is_reachable: bool) -> Option<String> {
+    pub(crate) fn contradiction(&self, is_reachable: bool) -> Option<String> {
         match self.search() {
             Ok(run) => (!is_reachable)
                 .then(|| say("lesson-reachable", &[("steps", run.position().to_string().into())])),

@@ -1,13 +1,13 @@
 //! Given Raft logs: their notation, and the run that leads to them.
 
 use super::{Failure, assignments, spend};
-use crate::check::raft_reach::{TermTable, leave_in_office, prefer_as_last_leader, witness};
-use crate::lesson::LessonError;
-use crate::lesson::source::{Place, Span};
-use crate::protocol::raft::Config;
-use crate::protocol::{Cluster, FieldKey, NodeSet, Setup};
-use crate::sim::History;
-use crate::text::{Notation, Terms, say};
+use crate::LessonError;
+use crate::source::{Place, Span};
+use check::raft_reach::{TermTable, leave_in_office, prefer_as_last_leader, witness};
+use protocol::raft::Config;
+use protocol::{Cluster, FieldKey, NodeSet, Setup};
+use sim::History;
+use text::{Notation, Terms, say};
 
 /// The terms in every server's log.
 #[derive(Clone, Debug, PartialEq, Eq)]

@@ -1,14 +1,14 @@
 //! Given votes in single-decree Paxos: their notation, and the run that leads to them.
 
 use super::{Failure, assignments, spend};
-use crate::check::{LastVote, Target, plan_within, witness};
-use crate::lesson::LessonError;
-use crate::lesson::script::pattern;
-use crate::lesson::source::Span;
-use crate::protocol::synod::{Adoption, Config};
-use crate::protocol::{Ballot, Cluster, FieldKey, NodeId, Numbering, Value};
-use crate::sim::History;
-use crate::text::{Notation, say};
+use crate::LessonError;
+use crate::script::pattern;
+use crate::source::Span;
+use check::{LastVote, Target, plan_within, witness};
+use protocol::synod::{Adoption, Config};
+use protocol::{Ballot, Cluster, FieldKey, NodeId, Numbering, Value};
+use sim::History;
+use text::{Notation, say};
 
 #[derive(Clone, Debug, PartialEq, Eq)]
 pub(super) struct Votes {

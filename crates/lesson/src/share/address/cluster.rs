@@ -3,8 +3,8 @@
 //! Omitted settings come from [`default_cluster`]. Unknown settings are errors, so that typos are noticed.
 
 use super::escape::{escaped, unescaped};
-use crate::protocol::synod::{Config, ProposerConfig, Setting};
-use crate::protocol::{ConfigError, SettingError, Setup, Value};
+use protocol::synod::{Config, ProposerConfig, Setting};
+use protocol::{ConfigError, SettingError, Setup, Value};
 
 /// An error from parsing or validating a cluster.
 #[derive(Clone, Debug, PartialEq, thiserror::Error)]

@@ -17,7 +17,7 @@ pub fn with_language(hash: &str, tag: &str) -> String {
     [hash, if hash.contains('?') { "&" } else { "?" }, LANGUAGE, tag].concat()
 }
 
-pub(crate) fn without_language(query: &str) -> String {
+pub fn without_language(query: &str) -> String {
     let pairs = query.split('&').filter(|pair| !pair.starts_with(LANGUAGE));
     pairs.collect::<Vec<_>>().join("&")
 }
@@ -26,7 +26,7 @@ pub(crate) fn without_language(query: &str) -> String {
 const HEADING: &str = "at=";
 
 /// The anchor of the heading that a URL fragment points to, if any.
-pub(crate) fn heading_of(hash: &str) -> Option<String> {
+pub fn heading_of(hash: &str) -> Option<String> {
     escape::unescaped(hash.split_once('?')?.1.split('&').find_map(|pair| pair.strip_prefix(HEADING))?)
 }
 

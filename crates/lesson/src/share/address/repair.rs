@@ -8,7 +8,7 @@ const FOREIGN: [&str; 11] = [
 ];
 
 /// Decodes a URL fragment that was escaped as a whole, and removes trailing punctuation from the surrounding sentence.
-pub(crate) fn unwrapped(hash: &str) -> String {
+pub fn unwrapped(hash: &str) -> String {
     let hash = decoded(hash);
     let mut text = hash.as_str();
     loop {
@@ -42,7 +42,7 @@ fn decoded(hash: &str) -> String {
 }
 
 /// Removes foreign parameters from a URL fragment. Trailing punctuation is kept, because a query value may end in it.
-pub(crate) fn without_tracking(hash: &str) -> String {
+pub fn without_tracking(hash: &str) -> String {
     let hash = decoded(hash);
     let (path, query) = hash.split_once(['?', '&']).unwrap_or((&hash, ""));
     let is_ours = |pair: &&str| {
@@ -58,6 +58,6 @@ pub(crate) fn without_tracking(hash: &str) -> String {
 }
 
 /// Applies every repair to a URL fragment.
-pub(crate) fn repaired(hash: &str) -> String {
+pub fn repaired(hash: &str) -> String {
     unwrapped(&without_tracking(hash))
 }

@@ -1,7 +1,7 @@
 //! Turns a file's bytes into text. A file is UTF-8, unless a byte order mark says that it is UTF-16.
 
-use crate::text::say;
 use encoding_rs::{Encoding, UTF_8, UTF_16BE};
+use text::say;
 
 /// A file is in another encoding.
 #[derive(Clone, Copy, Debug, PartialEq, Eq, thiserror::Error)]
@@ -24,7 +24,7 @@ impl EncodingError {
 /// Decodes a file piece by piece. It leaves the decoding to the standard library, because the decoders of `encoding_rs`
 /// would bring the tables of all other encodings into the page.
 #[derive(Default)]
-pub(crate) struct Decoder {
+pub struct Decoder {
     encoding: Option<&'static Encoding>,
     /// The bytes of a character, or of the byte order mark, that the next piece completes.
     rest: Vec<u8>,

@@ -1,13 +1,13 @@
 //! Warnings about members of a run file that are ignored, usually because they are misspelt.
 
 use super::schema::{cluster_json, schedule_json};
-use crate::protocol::spelling::{Tolerance, suggestion};
 use crate::share::{Run, shortened};
-use crate::text::say;
+use protocol::spelling::{Tolerance, suggestion};
 use serde::Deserialize;
 use serde::de::IgnoredAny;
 use serde_json::Value;
 use std::collections::BTreeMap;
+use text::say;
 
 const MEMBERS: [&str; 9] =
     ["paxoscope", "corrected", "cluster", "terms", "schedule", "events", "names", "cursor", "end"];

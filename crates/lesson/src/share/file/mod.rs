@@ -7,16 +7,16 @@ pub(crate) mod schema;
 
 use super::migration::{mark_for, read_stored};
 use super::{Run, RunError};
-use crate::protocol::errata::Corrections;
-use crate::protocol::saturating_u32;
-use crate::protocol::{ConfigError, Setup};
-use crate::sim::MomentId;
 use json::{Document, NotJson, as_list, as_number, compact, parse};
+use protocol::errata::Corrections;
+use protocol::saturating_u32;
+use protocol::{ConfigError, Setup};
 use schema::{
     BadMember, cluster_json, member, optional, read_cluster, read_event, read_schedule, read_terms,
     schedule_json, short_text, terms_json, write_event,
 };
 use serde_json::{Value as Json, json};
+use sim::MomentId;
 use std::rc::Rc;
 
 /// The maximum size of an imported file, in bytes.
@@ -178,7 +178,7 @@ pub(super) fn read_setup(json: &Json) -> Result<Setup, FileError> {
     Ok(setup)
 }
 
-fn read_events(json: &Json, setup: &Setup) -> Result<Vec<(MomentId, crate::sim::Event)>, FileError> {
+fn read_events(json: &Json, setup: &Setup) -> Result<Vec<(MomentId, sim::Event)>, FileError> {
     let list = member(json, "events", as_list)?;
     if list.len() > EVENTS_MAX {
         return Err(FileError::TooManyEvents(list.len()));

@@ -1,14 +1,14 @@
 //! The JSON representation of clusters, schedules and events.
 
 use super::json::{as_list, as_number};
-use crate::protocol::synod::{Config, ProposerConfig, Setting};
-use crate::protocol::{Act, Link, NodeId, NodeSet, Setup, Timer, Value};
 use crate::share::NAME_MAX;
 use crate::share::address::cluster::default_synod;
 use crate::share::keys::{TERMS, Table, index_and_name, named};
-use crate::sim::{ClockEvent, Event, Latency, MsgId, RandomSchedule, Schedule, Time, Timing};
-use crate::text::Terms;
+use protocol::synod::{Config, ProposerConfig, Setting};
+use protocol::{Act, Link, NodeId, NodeSet, Setup, Timer, Value};
 use serde_json::{Value as Json, json};
+use sim::{ClockEvent, Event, Latency, MsgId, RandomSchedule, Schedule, Time, Timing};
+use text::Terms;
 
 /// A missing or invalid member of a JSON object.
 #[derive(Clone, Debug, PartialEq, Eq, thiserror::Error)]
@@ -104,7 +104,7 @@ pub(crate) fn cluster_json(setup: &Setup) -> Json {
     json
 }
 
-/// Reads a cluster. The caller must validate it with [`crate::protocol::Cluster::validate`].
+/// Reads a cluster. The caller must validate it with [`protocol::Cluster::validate`].
 pub(crate) fn read_cluster(json: &Json) -> Result<Setup, BadMember> {
     match json.get("protocol").and_then(Json::as_str) {
         Some("synod") => read_synod(json).map(Setup::Synod),
@@ -226,7 +226,7 @@ pub(crate) fn read_schedule(json: &Json) -> Result<Schedule, BadMember> {
 }
 
 /// Adds an event's kind and arguments to an object.
-pub(crate) fn write_event(mut json: Json, setup: &Setup, event: &Event) -> Json {
+pub fn write_event(mut json: Json, setup: &Setup, event: &Event) -> Json {
     let node = |id: NodeId| json!(setup.name(id));
     json["event"] = json!(event_key(event));
     if let Some(id) = event.node() {
@@ -312,7 +312,7 @@ pub(crate) fn event_key(event: &Event) -> &'static str {
 }
 
 /// Reads an event without checking that it is enabled.
-pub(crate) fn read_event(json: &Json, setup: &Setup) -> Result<Event, BadMember> {
+pub fn read_event(json: &Json, setup: &Setup) -> Result<Event, BadMember> {
     let event = read_bare_event(json, setup)?;
     Ok(match optional(json, "ticks", as_number)? {
         Some(ticks) => event.stamped(Time(ticks)),

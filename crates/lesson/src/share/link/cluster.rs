@@ -2,14 +2,14 @@
 //! values.
 
 use super::bits::{BitReader, BitWriter};
-use crate::protocol::errata::Corrections;
-use crate::protocol::synod::{Config, ProposerConfig, Setting};
-use crate::protocol::{Cluster, Setup, Value, script};
 use crate::share::address::cluster::{default_synod, format_settings, parse_as_listed};
 use crate::share::keys::{TERMS, Table, index_and_name};
 use crate::share::{ClusterError, LinkError, NAME_MAX, Run};
-use crate::sim::{Latency, RandomSchedule, Schedule};
-use crate::text::Terms;
+use protocol::errata::Corrections;
+use protocol::synod::{Config, ProposerConfig, Setting};
+use protocol::{Cluster, Setup, Value, script};
+use sim::{Latency, RandomSchedule, Schedule};
+use text::Terms;
 
 /// The header of a link, which precedes the events.
 pub(crate) struct Head {

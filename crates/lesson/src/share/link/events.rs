@@ -2,8 +2,8 @@
 
 use super::LinkError;
 use super::bits::{BitReader, BitWriter};
-use crate::protocol::{Act, Link, NodeId, NodeSet, Role, Setup, Timer, Value};
-use crate::sim::{ClockEvent, Event, MsgId, Time, Timing, World};
+use protocol::{Act, Link, NodeId, NodeSet, Role, Setup, Timer, Value};
+use sim::{ClockEvent, Event, MsgId, Time, Timing, World};
 
 /// The codes of events that have no shorter encoding. A code never changes its meaning, and new kinds take the next
 /// free codes.
@@ -69,7 +69,7 @@ fn timer_code(timer: Timer) -> u64 {
 }
 
 /// Writes an event that is enabled in `world`.
-pub(super) fn write_event(bits: &mut BitWriter, world: &World, event: &Event) {
+pub fn write_event(bits: &mut BitWriter, world: &World, event: &Event) {
     if let Some(time) = event.timestamp() {
         bits.bits(kind::TIMESTAMP, 2 + kind::WIDTH);
         bits.number((time - world.time().unwrap_or_default()).0, 0);
@@ -233,7 +233,7 @@ fn default_round(world: &World, node: NodeId) -> Option<u32> {
     })
 }
 
-pub(super) fn read_event(bits: &mut BitReader<'_>, world: &World) -> Result<Event, LinkError> {
+pub fn read_event(bits: &mut BitReader<'_>, world: &World) -> Result<Event, LinkError> {
     let mut ahead = bits.clone();
     if ahead.bits(2 + kind::WIDTH).ok() != Some(kind::TIMESTAMP) {
         return read_bare_event(bits, world);

@@ -13,11 +13,11 @@ use super::bits::{BitReader, BitWriter};
 use super::cluster::{Head, read_cluster, write_cluster};
 use super::events::{read_event, read_timing, write_timing};
 use super::{LinkError, read_count, read_end, seal, unseal, write_branch};
-use crate::protocol::errata::{Corrections, Erratum};
 use crate::share::Run;
-use crate::sim::{Measurement, Time, World};
-use crate::text::Terms;
+use protocol::errata::{Corrections, Erratum};
+use sim::{Measurement, Time, World};
 use std::rc::Rc;
+use text::Terms;
 
 /// Returns the part of a measurement's address after `#/simulate/`.
 pub fn write_measurement(measurement: &Measurement) -> String {

@@ -26,14 +26,14 @@ mod unsent;
 use super::migration::read_stored;
 use super::run::WorkLimit;
 use super::{Run, RunError};
-use crate::protocol::errata::Corrections;
-use crate::protocol::script::remote;
-use crate::protocol::{ConfigError, Setup};
-use crate::sim::{MomentId, World};
 use base64::{Alphabet, decode, encode};
 use bits::{BadBits, BitReader, BitWriter, crc24};
 use cluster::{Head, read_cluster, write_cluster};
 use events::{read_event, write_event};
+use protocol::errata::Corrections;
+use protocol::script::remote;
+use protocol::{ConfigError, Setup};
+use sim::{MomentId, World};
 use std::rc::Rc;
 use unsent::{read_unsent, write_unsent};
 
@@ -118,7 +118,7 @@ pub fn parse_link(link: &str) -> Result<Run, LinkError> {
 }
 
 /// Parses the text after `#/run/`.
-pub(crate) fn parse_payload(payload: &str) -> Result<Run, LinkError> {
+pub fn parse_payload(payload: &str) -> Result<Run, LinkError> {
     let length = PREFIX.len() + payload.len();
     if length > CODE_LINK_MAX {
         return Err(LinkError::TooLong(length));

@@ -17,13 +17,13 @@ use super::cluster::{Head, read_cluster, write_cluster};
 use super::events::{read_event, write_event};
 use super::unsent::{all_moments, read_unsent, write_unsent};
 use super::{read_count, seal, unseal};
-use crate::protocol::Setup;
-use crate::protocol::errata::Corrections;
-use crate::protocol::script::remote;
 use crate::share::migration::read_stored;
 use crate::share::run::HistoryBuilder;
 use crate::share::{LinkError, MOMENT_NAME_MAX, Run};
-use crate::sim::{History, MomentId, World};
+use protocol::Setup;
+use protocol::errata::Corrections;
+use protocol::script::remote;
+use sim::{History, MomentId, World};
 use std::collections::{BTreeMap, BTreeSet};
 use std::rc::Rc;
 use strum::VariantArray;
@@ -77,7 +77,7 @@ pub fn parse_packed(text: &str) -> Result<Run, LinkError> {
 
 /// Unpacks a run in slices, so that the page can show progress.
 #[derive(Clone, Debug)]
-pub(crate) struct Unpacker {
+pub struct Unpacker {
     bytes: Vec<u8>,
     position: usize,
     count: usize,

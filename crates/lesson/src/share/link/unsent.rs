@@ -6,7 +6,7 @@
 use super::bits::{BitReader, BitWriter};
 use super::read_end;
 use crate::share::{LinkError, Run};
-use crate::sim::MomentId;
+use sim::MomentId;
 use std::collections::BTreeSet;
 
 /// The moments to which the run's events lead.

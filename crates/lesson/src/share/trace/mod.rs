@@ -6,10 +6,10 @@ use super::Run;
 use super::file::header;
 use super::file::json::compact;
 use super::file::schema::write_event;
-use crate::protocol::{Ballot, Content, Fact, NodeId, Proposal, Set, Setup};
-use crate::sim::{Causality, Event, Packet, Step};
-use crate::text::Notation;
+use protocol::{Ballot, Content, Fact, NodeId, Proposal, Set, Setup};
 use serde_json::{Value as Json, json};
+use sim::{Causality, Event, Packet, Step};
+use text::{Notation, Vocabulary};
 
 /// Exports the current branch as JSON, with each event's node, applied rules and sent messages. The format extends the
 /// run file format, so it can also be imported.
@@ -25,7 +25,7 @@ pub fn write_events(run: &Run) -> String {
     let event = |(number, step): (u32, &Step)| {
         let place = causality.place(number).map_or(Json::Null, |node| json!(setup.name(node)));
         let mut event = write_event(json!({ "step": number }), setup, line[number as usize - 1]);
-        let rule = |(node, rule): &(NodeId, crate::protocol::Rule)| json!({ "node": setup.name(*node), "rule": rule.key() });
+        let rule = |(node, rule): &(NodeId, protocol::Rule)| json!({ "node": setup.name(*node), "rule": rule.key() });
         event["at"] = place;
         event["received"] = step.consumed.as_ref().map(|packet| packet_json(setup, packet)).into();
         event["rules"] = step.rules.iter().map(rule).collect();

@@ -2,18 +2,18 @@
 //!
 //! That code asks for the behaviour that it needs, and never which of the protocols is running.
 
-use crate::protocol::NodeId;
-use crate::protocol::errata::Erratum;
-use crate::protocol::ladder::{Config, Context, Rung, Server};
+use crate::NodeId;
+use crate::errata::Erratum;
+use crate::ladder::{Config, Context, Rung, Server};
 
 impl Config {
     /// The rung that this cluster shows. Textbook Multi-Paxos only borrows one's handlers.
-    pub(crate) fn deck_rung(&self) -> Option<Rung> {
+    pub fn deck_rung(&self) -> Option<Rung> {
         (!self.is_textbook()).then_some(self.rung)
     }
 
     /// Whether only the leader counts votes, and tells the others through a commit index in its accepts and heartbeats.
-    pub(crate) fn has_commit_index(&self) -> bool {
+    pub fn has_commit_index(&self) -> bool {
         self.is_textbook()
     }
 
@@ -24,7 +24,7 @@ impl Config {
 
     /// Whether a new leader proposes every slot that it has not executed itself. On the rungs, it skips those that
     /// its quorum has executed.
-    pub(crate) fn recovers_own_backlog(&self) -> bool {
+    pub fn recovers_own_backlog(&self) -> bool {
         self.is_textbook()
     }
 
@@ -65,12 +65,7 @@ impl Config {
 
 impl Server {
     /// Whether this server's heartbeat would give another a higher ballot or commit index.
-    pub(in crate::protocol::ladder) fn has_news_for(
-        &self,
-        ctx: Context<'_>,
-        id: NodeId,
-        other: &Server,
-    ) -> bool {
+    pub(in crate::ladder) fn has_news_for(&self, ctx: Context<'_>, id: NodeId, other: &Server) -> bool {
         self.leads()
             && self.audience(ctx).any(|listener| listener == id)
             && !other.has_retired(Context { me: id, ..ctx })

@@ -4,34 +4,34 @@
 //! With k new servers, the first configuration lacks the last k servers, and the second lacks the first k.
 
 use super::RECONFIGURE;
-use crate::protocol::ladder::{Config, Context, Server};
-use crate::protocol::{NodeId, NodeSet};
+use crate::ladder::{Config, Context, Server};
+use crate::{NodeId, NodeSet};
 use std::ops::RangeInclusive;
 
 impl Config {
     /// The number of servers that join with the reconfiguration, and of those that leave.
-    pub(crate) fn new_servers(&self) -> u8 {
+    pub fn new_servers(&self) -> u8 {
         self.textbook().new_servers
     }
 
     /// Whether the rules of `handover.rs` apply. A message from an outranked ballot can then still have an effect.
-    pub(crate) fn hands_over(&self) -> bool {
+    pub fn hands_over(&self) -> bool {
         self.new_servers() > 0 && !self.textbook().ignores_old_heartbeats
     }
 
     /// The members of the first configuration.
-    pub(crate) fn first_members(&self) -> NodeSet {
+    pub fn first_members(&self) -> NodeSet {
         (0..self.servers.saturating_sub(self.new_servers())).map(NodeId).collect()
     }
 
-    pub(crate) fn second_members(&self) -> NodeSet {
+    pub fn second_members(&self) -> NodeSet {
         (self.new_servers()..self.servers).map(NodeId).collect()
     }
 }
 
 impl Server {
     /// The first slot of the second configuration, if this server has executed the change.
-    pub(crate) fn first_new_slot(&self, ctx: Context<'_>) -> Option<u32> {
+    pub fn first_new_slot(&self, ctx: Context<'_>) -> Option<u32> {
         let executed = if ctx.config.new_servers() == 0 { 0 } else { self.done };
         let is_change = |&slot: &u32| {
             self.accepted.get(slot).is_some_and(|vote| vote.request.value.as_str() == RECONFIGURE)
@@ -40,7 +40,7 @@ impl Server {
     }
 
     /// The servers that decide this server's first unexecuted slot.
-    pub(crate) fn members(&self, ctx: Context<'_>) -> NodeSet {
+    pub fn members(&self, ctx: Context<'_>) -> NodeSet {
         match self.first_new_slot(ctx) {
             Some(first) if first <= self.done + 1 => ctx.config.second_members(),
             _ => ctx.config.first_members(),
@@ -48,10 +48,7 @@ impl Server {
     }
 
     /// The other members.
-    pub(in crate::protocol::ladder) fn peers(
-        &self,
-        ctx: Context<'_>,
-    ) -> impl Iterator<Item = NodeId> + use<> {
+    pub(in crate::ladder) fn peers(&self, ctx: Context<'_>) -> impl Iterator<Item = NodeId> + use<> {
         let members = self.members(ctx);
         ctx.config.others(ctx.me).filter(move |&server| members.contains(server))
     }
@@ -64,7 +61,7 @@ impl Server {
     }
 
     /// Whether a slot is known to have the same members as the first unexecuted one.
-    pub(in crate::protocol::ladder) fn may_propose(&self, ctx: Context<'_>, slot: u32) -> bool {
+    pub(in crate::ladder) fn may_propose(&self, ctx: Context<'_>, slot: u32) -> bool {
         match self.first_new_slot(ctx) {
             _ if ctx.config.new_servers() == 0 => true,
             Some(first) if self.done + 1 < first => slot < first,
@@ -73,14 +70,14 @@ impl Server {
     }
 
     /// The unexecuted slots for which this server could propose, if the members can change.
-    pub(crate) fn window(&self, ctx: Context<'_>) -> Option<RangeInclusive<u32>> {
+    pub fn window(&self, ctx: Context<'_>) -> Option<RangeInclusive<u32>> {
         let slots = self.done + 1..=self.done + ctx.config.textbook().window;
         let last = slots.take_while(|&slot| self.may_propose(ctx, slot)).last()?;
         (ctx.config.new_servers() > 0).then_some(self.done + 1..=last)
     }
 
     /// Bug: whether this old server has switched itself off, without waiting for the new ones to catch up.
-    pub(crate) fn has_retired(&self, ctx: Context<'_>) -> bool {
+    pub fn has_retired(&self, ctx: Context<'_>) -> bool {
         ctx.config.textbook().retires_early
             && ctx.me.0 < ctx.config.new_servers()
             && !self.members(ctx).contains(ctx.me)

@@ -27,7 +27,7 @@ mod reads;
 
 pub use handlers::Message;
 pub(super) use options::Options;
-pub(crate) use options::Reads;
+pub use options::Reads;
 pub use reads::ReadState;
 
 /// The protocol's key.

@@ -1,12 +1,12 @@
 //! The settings of textbook Multi-Paxos, including its deliberate bugs.
 
 use super::KEY;
-use crate::protocol::errata::Erratum;
-use crate::protocol::ladder::cluster::ADOPTION;
-use crate::protocol::ladder::{Config, Executes, Rung};
-use crate::protocol::settings::{is_majority, option};
-use crate::protocol::store::{self, Application, Operation, Store};
-use crate::protocol::{Cluster, ConfigError, Sequence, SettingError, Value, is_plain};
+use crate::errata::Erratum;
+use crate::ladder::cluster::ADOPTION;
+use crate::ladder::{Config, Executes, Rung};
+use crate::settings::{is_majority, option};
+use crate::store::{self, Application, Operation, Store};
+use crate::{Cluster, ConfigError, Sequence, SettingError, Value, is_plain};
 use strum::{VariantArray as _, VariantNames as _};
 
 const WINDOW_MAX: u32 = 99;
@@ -14,7 +14,7 @@ const OPERATIONS_LENGTH_MAX: usize = 300;
 
 #[expect(clippy::struct_excessive_bools, reason = "the bugs are independent")]
 #[derive(Clone, Debug, PartialEq, Eq, Hash)]
-pub(in crate::protocol::ladder) struct Options {
+pub(in crate::ladder) struct Options {
     /// The quorum sizes, if they are not majorities.
     pub promise_quorum: Option<u32>,
     pub accept_quorum: Option<u32>,
@@ -70,7 +70,7 @@ static DEFAULTS: Options = Options {
     Clone, Copy, Debug, PartialEq, Eq, Hash, strum::EnumString, strum::IntoStaticStr, strum::VariantNames,
 )]
 #[strum(serialize_all = "kebab-case", ascii_case_insensitive)]
-pub(crate) enum Reads {
+pub enum Reads {
     /// The read gets a slot, like any other command.
     Log,
     /// Bug: any server answers at once, from its own state.
@@ -128,7 +128,7 @@ impl Switch {
 
 impl Config {
     /// Returns the default cluster of textbook Multi-Paxos, if `key` names it.
-    pub(in crate::protocol::ladder) fn usual_textbook(key: &str) -> Option<Config> {
+    pub(in crate::ladder) fn usual_textbook(key: &str) -> Option<Config> {
         (key == KEY).then(|| Config {
             requests: 2,
             executes: Executes::OnCommit,
@@ -140,17 +140,17 @@ impl Config {
     }
 
     /// Whether this is textbook Multi-Paxos, and not one of the deck's rungs.
-    pub(crate) fn is_textbook(&self) -> bool {
+    pub fn is_textbook(&self) -> bool {
         self.textbook.is_some()
     }
 
     /// The options. The defaults describe the deck's rungs too.
-    pub(in crate::protocol::ladder) fn textbook(&self) -> &Options {
+    pub(in crate::ladder) fn textbook(&self) -> &Options {
         self.textbook.as_ref().unwrap_or(&DEFAULTS)
     }
 
     /// Whether the clients' generated commands denote operations on a key–value store.
-    pub(crate) fn has_operations(&self) -> bool {
+    pub fn has_operations(&self) -> bool {
         !self.textbook().operations.is_empty()
     }
 
@@ -158,35 +158,35 @@ impl Config {
         store::written(Application::Nothing, &self.textbook().operations, command)
     }
 
-    pub(crate) fn operation(&self, command: &Value) -> Operation {
+    pub fn operation(&self, command: &Value) -> Operation {
         store::operation(Application::Nothing, &self.textbook().operations, command)
     }
 
     /// Whether a command has a result of its own. A typed one such as `Get k` needs no list of operations.
-    pub(crate) fn has_result(&self, command: &Value) -> bool {
+    pub fn has_result(&self, command: &Value) -> bool {
         self.has_operations() || self.operation(command) != Operation::Plain
     }
 
-    pub(crate) fn reads(&self) -> Reads {
+    pub fn reads(&self) -> Reads {
         self.textbook().reads
     }
 
-    pub(crate) fn reads_locally(&self) -> bool {
+    pub fn reads_locally(&self) -> bool {
         self.reads() == Reads::Local && !self.textbook().logs_unlisted_reads
     }
 
     /// Whether the leader answers reads without the log, by the rules in `handlers/reads.rs`.
-    pub(crate) fn has_leader_reads(&self) -> bool {
+    pub fn has_leader_reads(&self) -> bool {
         matches!(self.reads(), Reads::Confirmed | Reads::Lease)
     }
 
     /// Whether a leader has leases, and renews them before they end.
-    pub(crate) fn renews_leases(&self) -> bool {
+    pub fn renews_leases(&self) -> bool {
         self.reads() == Reads::Lease && !self.textbook().lets_leases_lapse
     }
 
     /// Whether the settings leave every rule in force that keeps a slot from choosing two commands.
-    pub(crate) fn runs_paxos_in_each_slot(&self) -> bool {
+    pub fn runs_paxos_in_each_slot(&self) -> bool {
         let quorums_meet = self.quorums().is_some_and(|quorums| quorums.meet());
         self.adopts_reports() && quorums_meet && !self.textbook().trusts_any_vote
     }
@@ -213,7 +213,7 @@ impl Config {
         balance.into_iter().chain(pairs).collect::<Vec<_>>().join(", ")
     }
 
-    pub(crate) fn is_read(&self, command: &Value) -> bool {
+    pub fn is_read(&self, command: &Value) -> bool {
         matches!(self.operation(command), Operation::Get(_))
     }
 
@@ -238,7 +238,7 @@ impl Config {
         }
     }
 
-    pub(in crate::protocol::ladder) fn textbook_rules(&self) -> Vec<(&'static str, String)> {
+    pub(in crate::ladder) fn textbook_rules(&self) -> Vec<(&'static str, String)> {
         let rule =
             |&switch: &Switch| (switch.into(), switch.options()[usize::from(self.is_off(switch))].to_owned());
         let switches = Switch::VARIANTS.iter().filter(|switch| switch.applies_to(self.reads()));
@@ -254,7 +254,7 @@ impl Config {
     }
 
     /// The keys of the rules that only reads without the log have.
-    pub(in crate::protocol::ladder) fn read_rules() -> Vec<&'static str> {
+    pub(in crate::ladder) fn read_rules() -> Vec<&'static str> {
         Switch::VARIANTS.iter().filter(|switch| !switch.applies_to(Reads::Log)).map(Into::into).collect()
     }
 
@@ -262,12 +262,12 @@ impl Config {
         (READS, <&str>::from(self.reads()).to_owned())
     }
 
-    pub(in crate::protocol::ladder) fn textbook_options(key: &str) -> &'static [&'static str] {
+    pub(in crate::ladder) fn textbook_options(key: &str) -> &'static [&'static str] {
         if key == READS { Reads::VARIANTS } else { key.parse().map_or(&[], Switch::options) }
     }
 
     /// Returns the settings that the deck's rungs lack, and the rules that are switched off.
-    pub(in crate::protocol::ladder) fn textbook_settings(&self) -> Vec<(&'static str, String)> {
+    pub(in crate::ladder) fn textbook_settings(&self) -> Vec<(&'static str, String)> {
         let options = self.textbook();
         let size = |quorum: Option<u32>| quorum.map_or_default(|count| count.to_string());
         let mut settings = vec![
@@ -286,11 +286,7 @@ impl Config {
         settings
     }
 
-    pub(in crate::protocol::ladder) fn set_textbook(
-        &mut self,
-        key: &str,
-        value: &str,
-    ) -> Result<(), SettingError> {
+    pub(in crate::ladder) fn set_textbook(&mut self, key: &str, value: &str) -> Result<(), SettingError> {
         let options = self.textbook.as_mut().ok_or(SettingError::Unknown)?;
         let number = |max: u32| {
             value.parse().ok().filter(|parsed| (1..=max).contains(parsed)).ok_or(SettingError::Bad)
@@ -333,7 +329,7 @@ impl Config {
         Ok(())
     }
 
-    pub(in crate::protocol::ladder) fn validate_textbook(&self) -> Result<(), ConfigError> {
+    pub(in crate::ladder) fn validate_textbook(&self) -> Result<(), ConfigError> {
         let members = self.first_members().len();
         // Every server belongs to at least one configuration.
         if members < self.new_servers().into() {

@@ -1,15 +1,15 @@
 //! What a server keeps so that the leader can answer reads without the log. A crash erases all of it.
 
 use super::Reads;
-use crate::protocol::ladder::{Context, Request};
-use crate::protocol::{Ballot, Count, Field, FieldKey, FieldValue, Grant, Map, NodeId, NodeSet};
+use crate::ladder::{Context, Request};
+use crate::{Ballot, Count, Field, FieldKey, FieldValue, Grant, Map, NodeId, NodeSet};
 
 /// A server's state for `reads: confirmed` and `reads: lease`.
 #[derive(Clone, Debug, Default, PartialEq, Eq, Hash)]
 pub struct ReadState {
     pub(super) leader: LeaderReads,
     /// It is set exactly while the server's lease or renewal timer runs, or will run after a restart.
-    pub(crate) grant: Option<Grant>,
+    pub grant: Option<Grant>,
 }
 
 /// The part that lasts as long as the server leads one ballot.
@@ -59,7 +59,7 @@ impl ReadState {
     }
 
     /// Whether the server leads, and holds a quorum's grants for its running lease.
-    pub(crate) fn holds_lease(&self, ctx: Context<'_>) -> bool {
+    pub fn holds_lease(&self, ctx: Context<'_>) -> bool {
         self.grant == Some(Grant::To(ctx.me))
             && self.support(ctx).is_some_and(|count| count.have >= count.need)
     }

@@ -1,7 +1,7 @@
 //! Followers with empty promises, without slots or rounds, or with learns that go only to the leader.
 
-use crate::protocol::ladder::{Accepted, Context, Gaps, Leaders, Message, Out, Request, Rule, Server};
-use crate::protocol::{Ballot, Bug, NodeId, NodeState};
+use crate::ladder::{Accepted, Context, Gaps, Leaders, Message, Out, Request, Rule, Server};
+use crate::{Ballot, Bug, NodeId, NodeState};
 
 /// Slides 55 and 62: promises a higher round. An empty promise hides earlier votes, which slide 75 repairs.
 pub fn on_prepare(server: &mut Server, ctx: Context<'_>, from: NodeId, round: Ballot, out: &mut Out) {

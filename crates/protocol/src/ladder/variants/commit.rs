@@ -1,7 +1,7 @@
 //! Commits, with which the leader announces a decision when followers send their learns only to it (slide 87).
 
-use crate::protocol::ladder::{Accepted, Context, Executes, Message, Out, Request, Rule, Server};
-use crate::protocol::{Ballot, NodeId};
+use crate::ladder::{Accepted, Context, Executes, Message, Out, Request, Rule, Server};
+use crate::{Ballot, NodeId};
 
 /// Returns the next slot to commit: executed, ordered by this server, learned by a majority and not yet announced.
 /// The executed request may differ from the one that this server ordered, if another leader was faster.

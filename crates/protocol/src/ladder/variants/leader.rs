@@ -1,8 +1,8 @@
 //! Leaders that take over without phase 1 or without reports, order requests without slots, or do not wait for learns.
 
 use super::acceptor::overwrite;
-use crate::protocol::ladder::{Accepted, Context, Message, Out, Request, Rule, Server, Takeover};
-use crate::protocol::{Ballot, Bug, NodeId, NodeState, Slots, Timer};
+use crate::ladder::{Accepted, Context, Message, Out, Request, Rule, Server, Takeover};
+use crate::{Ballot, Bug, NodeId, NodeState, Slots, Timer};
 
 /// Handles a suspicion that the leader, or the other server, has failed. The suspicion may be wrong: "There is always a
 /// chance of false detection" (slide 40).

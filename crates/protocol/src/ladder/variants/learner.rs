@@ -1,7 +1,7 @@
 //! Learns that go only to the leader, and followers that rely on the leader's accept or commit.
 
-use crate::protocol::ladder::{Accepted, Context, Executes, Out, Request, Rule, Server};
-use crate::protocol::{Ballot, NodeId};
+use crate::ladder::{Accepted, Context, Executes, Out, Request, Rule, Server};
+use crate::{Ballot, NodeId};
 
 /// Slide 19: a learn acknowledges an accept.
 pub fn on_learn(
@@ -57,7 +57,7 @@ pub fn learned_entry(server: &Server, ctx: Context<'_>, slot: u32) -> Option<Acc
 
 impl Server {
     /// Returns the server's next slot and the number of votes that it knows of there, if it is waiting for a quorum.
-    pub(crate) fn next_tally(&self, ctx: Context<'_>) -> Option<(u32, u32)> {
+    pub fn next_tally(&self, ctx: Context<'_>) -> Option<(u32, u32)> {
         let slot = 1 + if ctx.config.has_commit_index() { self.commit_index() } else { self.done };
         if ctx.config.learns_from_all() {
             return Some((slot, self.learns.get(slot)?.iter().max_by_key(|tally| tally.round)?.by.len()));

@@ -1,9 +1,9 @@
 //! Servers that execute without a leader, without slots, alone, or before they know that a majority has voted.
 
 use super::learner::{is_confirmed, next_chosen};
-use crate::protocol::NodeState;
-use crate::protocol::ladder::replica::ExecutionRule;
-use crate::protocol::ladder::{Accepted, Context, Executes, Out, Request, Rule, Server};
+use crate::NodeState;
+use crate::ladder::replica::ExecutionRule;
+use crate::ladder::{Accepted, Context, Executes, Out, Request, Rule, Server};
 
 /// Slide 4: without a leader, a server queues requests for execution as they arrive.
 pub fn on_request(server: &mut Server, ctx: Context<'_>, request: Request, out: &mut Out) {

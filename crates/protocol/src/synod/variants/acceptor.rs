@@ -1,8 +1,8 @@
 //! Acceptors that depart from Paxos.
 
-use crate::protocol::synod::acceptor::send_accepted;
-use crate::protocol::synod::{Accepting, Acceptor, Config, Message, Out, Promises, Repeats, Rule};
-use crate::protocol::{Ballot, Bug, NodeId, Proposal};
+use crate::synod::acceptor::send_accepted;
+use crate::synod::{Accepting, Acceptor, Config, Message, Out, Promises, Repeats, Rule};
+use crate::{Ballot, Bug, NodeId, Proposal};
 
 pub fn on_message(acceptor: &mut Acceptor, config: &Config, from: NodeId, message: &Message, out: &mut Out) {
     match message {

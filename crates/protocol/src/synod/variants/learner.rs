@@ -1,7 +1,7 @@
 //! Learners that depart from Paxos.
 
-use crate::protocol::synod::{Config, Learner, Message, Out};
-use crate::protocol::{Bug, NodeId};
+use crate::synod::{Config, Learner, Message, Out};
+use crate::{Bug, NodeId};
 
 /// Counts a vote (*Paxos Made Simple* §2.3), with the deliberate bug that takes one vote for a quorum.
 pub fn on_message(learner: &mut Learner, config: &Config, from: NodeId, message: &Message, out: &mut Out) {

@@ -1,9 +1,7 @@
 //! Proposers that depart from Paxos.
 
-use crate::protocol::synod::{
-    Adoption, Choice, Config, Context, Counting, Message, Out, Proposer, Proposes, Rule,
-};
-use crate::protocol::{Ballot, Bug, NodeId, NodeSet, Observation, Phase, Proposal, Value};
+use crate::synod::{Adoption, Choice, Config, Context, Counting, Message, Out, Proposer, Proposes, Rule};
+use crate::{Ballot, Bug, NodeId, NodeSet, Observation, Phase, Proposal, Value};
 
 pub fn on_message(proposer: &mut Proposer, ctx: Context<'_>, from: NodeId, message: &Message, out: &mut Out) {
     match message {

@@ -2,17 +2,17 @@
 
 use super::Pen;
 use super::canvas::point;
-use crate::protocol::Set;
-use crate::scene::diagram::activities::Turn;
-use crate::scene::diagram::plot::{Arrow, Delivery, Leg, Stop, Topic};
-use crate::scene::diagram::ruler::{Extent, SHORT_RUN};
-use crate::scene::diagram::time_axis::time_at;
-use crate::scene::diagram::{DiagramInk, Form, Pick, Subject, Tone};
-use crate::scene::drawing::distance;
-use crate::scene::narration::describe_message;
-use crate::scene::typesetting::{Font, Placer, count};
-use crate::scene::{Moment, Point, Rect};
-use crate::text::say;
+use crate::diagram::activities::Turn;
+use crate::diagram::plot::{Arrow, Delivery, Leg, Stop, Topic};
+use crate::diagram::ruler::{Extent, SHORT_RUN};
+use crate::diagram::time_axis::time_at;
+use crate::diagram::{DiagramInk, Form, Pick, Subject, Tone};
+use crate::drawing::distance;
+use crate::narration::describe_message;
+use crate::typesetting::{Font, Placer, count};
+use crate::{Moment, Point, Rect};
+use protocol::Set;
+use text::say;
 
 /// The room for the end of a message that has not arrived.
 const TIP: f32 = 13.0;

@@ -1,10 +1,10 @@
 //! The shapes of a box on a lane.
 
 use super::canvas::{Canvas, point};
-use crate::scene::Rect;
-use crate::scene::diagram::badges::{Badge, TICK};
-use crate::scene::diagram::{DiagramInk, Tone};
-use crate::scene::typesetting::Font;
+use crate::Rect;
+use crate::diagram::badges::{Badge, TICK};
+use crate::diagram::{DiagramInk, Tone};
+use crate::typesetting::Font;
 
 impl Canvas {
     pub(super) fn badge(&mut self, rect: Rect, badge: &Badge) {

@@ -2,12 +2,12 @@
 
 use super::Pen;
 use super::canvas::{LINE_HEIGHT, point};
-use crate::check::{Property, Verdict, first_violation, judge, properties};
-use crate::scene::Rect;
-use crate::scene::causes::{Causes, Why};
-use crate::scene::diagram::operations::{End, Operation};
-use crate::scene::diagram::{DiagramInk, Tone};
-use crate::scene::typesetting::{Font, count};
+use crate::Rect;
+use crate::causes::{Causes, Why};
+use crate::diagram::operations::{End, Operation};
+use crate::diagram::{DiagramInk, Tone};
+use crate::typesetting::{Font, count};
+use check::{Property, Verdict, first_violation, judge, properties};
 
 /// A narrower bar lies entirely in steps that are left out.
 const WIDTH_MIN: f32 = 6.0;

@@ -2,16 +2,16 @@
 
 use super::Pen;
 use super::canvas::point;
-use crate::protocol::{Map, NodeId};
-use crate::scene::causes::Why;
-use crate::scene::diagram::activities::Activity;
-use crate::scene::diagram::badges::Badge;
-use crate::scene::diagram::plot::{Leg, Stop};
-use crate::scene::diagram::{DiagramInk, Pick, Subject};
-use crate::scene::fields::crash_summary;
-use crate::scene::{Moment, Point, Rect, event_words};
-use crate::text::say;
+use crate::causes::Why;
+use crate::diagram::activities::Activity;
+use crate::diagram::badges::Badge;
+use crate::diagram::plot::{Leg, Stop};
+use crate::diagram::{DiagramInk, Pick, Subject};
+use crate::fields::crash_summary;
+use crate::{Moment, Point, Rect, event_words};
+use protocol::{Map, NodeId};
 use std::iter::successors;
+use text::say;
 
 /// The size of a box that has no room for its text.
 const DOT: f32 = 9.0;

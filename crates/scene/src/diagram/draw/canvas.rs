@@ -1,14 +1,14 @@
 //! Collects the diagram's shapes, scales them, and remembers what they cover.
 
-use crate::protocol::NodeId;
-use crate::scene::causes::Why;
-use crate::scene::diagram::ruler::ELLIPSIS_WIDTH;
-use crate::scene::diagram::{Diagram, DiagramInk, Handle, Landmark, Pick, Subject, Tone, Trail};
-use crate::scene::drawing::distance;
-use crate::scene::typesetting::{Font, Placer};
-use crate::scene::{Anchor, Drawing, Entrance, Ink, Part, Point, Rect, Shape, Size};
-use crate::sim::MsgId;
-use crate::text::say;
+use crate::causes::Why;
+use crate::diagram::ruler::ELLIPSIS_WIDTH;
+use crate::diagram::{Diagram, DiagramInk, Handle, Landmark, Pick, Subject, Tone, Trail};
+use crate::drawing::distance;
+use crate::typesetting::{Font, Placer};
+use crate::{Anchor, Drawing, Entrance, Ink, Part, Point, Rect, Shape, Size};
+use protocol::NodeId;
+use sim::MsgId;
+use text::say;
 
 pub(super) const LINE_HEIGHT: f32 = 15.0;
 /// The distance from the middle of a line of text to its baseline.

@@ -2,18 +2,18 @@
 
 use super::Pen;
 use super::canvas::{LINE_HEIGHT, point};
-use crate::protocol::MessageKind;
-use crate::scene::Rect;
-use crate::scene::causes::{Why, value_of};
-use crate::scene::diagram::columns::Measured;
-use crate::scene::diagram::heartbeats::Fold;
-use crate::scene::diagram::lanes::Side;
-use crate::scene::diagram::plot::{Arrow, Delivery, Leg, Topic};
-use crate::scene::diagram::ruler::{Detail, Extent, PILL_LEAD, PILL_PADDING};
-use crate::scene::diagram::wording::Heading;
-use crate::scene::diagram::{DiagramInk, Form, Pick, Subject, Tone};
-use crate::scene::typesetting::{Font, count};
-use crate::text::say;
+use crate::Rect;
+use crate::causes::{Why, value_of};
+use crate::diagram::columns::Measured;
+use crate::diagram::heartbeats::Fold;
+use crate::diagram::lanes::Side;
+use crate::diagram::plot::{Arrow, Delivery, Leg, Topic};
+use crate::diagram::ruler::{Detail, Extent, PILL_LEAD, PILL_PADDING};
+use crate::diagram::wording::Heading;
+use crate::diagram::{DiagramInk, Form, Pick, Subject, Tone};
+use crate::typesetting::{Font, count};
+use protocol::MessageKind;
+use text::say;
 
 const PILL_HEIGHT: f32 = 21.0;
 const GAP_PILL_HEIGHT: f32 = 18.0;

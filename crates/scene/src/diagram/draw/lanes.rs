@@ -2,17 +2,17 @@
 
 use super::Pen;
 use super::canvas::{LINE_HEIGHT, point};
-use crate::protocol::NodeId;
-use crate::scene::diagram::activities::Activity;
-use crate::scene::diagram::ends::{EDGE, LaneText, STATE_PADDING};
-use crate::scene::diagram::lanes::separation;
-use crate::scene::diagram::plot::{Stop, Topic};
-use crate::scene::diagram::{DiagramInk, Form, Pick, Subject, Tone};
-use crate::scene::offers::buttons::{Turn, card_buttons};
-use crate::scene::typesetting::{Font, count};
-use crate::scene::{Anchor, Rect, node_slot};
-use crate::text::Label as _;
-use crate::text::say;
+use crate::diagram::activities::Activity;
+use crate::diagram::ends::{EDGE, LaneText, STATE_PADDING};
+use crate::diagram::lanes::separation;
+use crate::diagram::plot::{Stop, Topic};
+use crate::diagram::{DiagramInk, Form, Pick, Subject, Tone};
+use crate::offers::buttons::{Turn, card_buttons};
+use crate::typesetting::{Font, count};
+use crate::{Anchor, Rect, node_slot};
+use protocol::NodeId;
+use text::Label as _;
+use text::say;
 
 const BUTTON_HEIGHT: f32 = 19.0;
 

@@ -2,13 +2,13 @@
 
 use super::Pen;
 use super::canvas::{LINE_HEIGHT, point};
-use crate::protocol::{Grant, NodeId};
-use crate::scene::diagram::plot::Stop;
-use crate::scene::diagram::{DiagramInk, Tone};
-use crate::scene::typesetting::{Font, count};
-use crate::scene::{Rect, node_slot};
-use crate::sim::World;
-use crate::text::say;
+use crate::diagram::plot::Stop;
+use crate::diagram::{DiagramInk, Tone};
+use crate::typesetting::{Font, count};
+use crate::{Rect, node_slot};
+use protocol::{Grant, NodeId};
+use sim::World;
+use text::say;
 
 const HEIGHT: f32 = 14.0;
 /// The gap that shows where a timer starts again.

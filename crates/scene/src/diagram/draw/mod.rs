@@ -20,10 +20,10 @@ use super::Diagram;
 use super::focus::Thread;
 use super::layout::Layout;
 use super::plot::Place;
-use crate::protocol::{Map, NodeId};
-use crate::scene::{Entrance, Moment, Rect};
+use crate::{Entrance, Moment, Rect};
 use arrows::{Arrowhead, OpenEnd};
 use canvas::{Canvas, point};
+use protocol::{Map, NodeId};
 
 struct Pen<'a> {
     layout: &'a Layout<'a>,

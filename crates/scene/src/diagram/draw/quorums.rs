@@ -2,16 +2,16 @@
 
 use super::Pen;
 use super::canvas::{LINE_HEIGHT, point};
-use crate::protocol::NodeId;
-use crate::scene::causes::{Record, Why};
-use crate::scene::diagram::activities::Activity;
-use crate::scene::diagram::lanes::Side;
-use crate::scene::diagram::{DiagramInk, Tone};
-use crate::scene::narration::choice_text;
-use crate::scene::typesetting::Font;
-use crate::scene::{Moment, Rect};
-use crate::sim::Choice;
-use crate::text::say;
+use crate::causes::{Record, Why};
+use crate::diagram::activities::Activity;
+use crate::diagram::lanes::Side;
+use crate::diagram::{DiagramInk, Tone};
+use crate::narration::choice_text;
+use crate::typesetting::Font;
+use crate::{Moment, Rect};
+use protocol::NodeId;
+use sim::Choice;
+use text::{Vocabulary, say};
 
 /// The margin of a quorum's outline.
 const ENCLOSURE: f32 = 3.5;

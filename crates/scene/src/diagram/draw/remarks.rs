@@ -2,14 +2,14 @@
 
 use super::Pen;
 use super::canvas::{LINE_HEIGHT, point};
-use crate::protocol::{MessageKind, Set};
-use crate::scene::causes::{Record, proposal_of};
-use crate::scene::diagram::activities::Activity;
-use crate::scene::diagram::plot::{Leg, Reception, Stop, Topic};
-use crate::scene::diagram::{DiagramInk, Glow, Tone};
-use crate::scene::typesetting::Font;
-use crate::scene::{Point, Rect};
-use crate::text::say;
+use crate::causes::{Record, proposal_of};
+use crate::diagram::activities::Activity;
+use crate::diagram::plot::{Leg, Reception, Stop, Topic};
+use crate::diagram::{DiagramInk, Glow, Tone};
+use crate::typesetting::Font;
+use crate::{Point, Rect};
+use protocol::{MessageKind, Set};
+use text::say;
 
 impl<'a> Pen<'a> {
     fn drawn_stops(&self) -> Vec<(&'a Stop, Rect)> {

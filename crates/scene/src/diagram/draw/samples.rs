@@ -1,15 +1,15 @@
 //! Draws one mark by itself, for the key.
 
 use super::canvas::{Canvas, point};
-use crate::scene::diagram::badges::Badge;
-use crate::scene::diagram::key::Mark;
-use crate::scene::diagram::{Diagram, DiagramInk, Glow, Tone};
-use crate::scene::{Rect, Size};
+use crate::diagram::badges::Badge;
+use crate::diagram::key::Mark;
+use crate::diagram::{Diagram, DiagramInk, Glow, Tone};
+use crate::{Rect, Size};
 
 const SIZE: Size = Size { width: 64.0, height: 32.0 };
 const TONE: Tone = Tone::Owner(0);
 
-pub(in crate::scene::diagram) fn sample(mark: Mark) -> Diagram {
+pub(in crate::diagram) fn sample(mark: Mark) -> Diagram {
     let mut canvas = Canvas::new(SIZE, 1.0);
     let centre = point(SIZE.width / 2.0, SIZE.height / 2.0);
     let [start, end] = [point(6.0, centre.y), point(SIZE.width - 8.0, centre.y)];

@@ -2,10 +2,10 @@
 
 use super::Pen;
 use super::canvas::point;
-use crate::scene::Moment;
-use crate::scene::diagram::DiagramInk;
-use crate::scene::diagram::focus::Thread;
-use crate::scene::diagram::plot::Stop;
+use crate::Moment;
+use crate::diagram::DiagramInk;
+use crate::diagram::focus::Thread;
+use crate::diagram::plot::Stop;
 
 /// How far the highlight of a box reaches beyond its outline, apart from the width of its stroke.
 const HALO: f32 = 0.5;

@@ -2,17 +2,17 @@
 
 use super::planned::simplify;
 use super::{Layout, STEPS_MAX, rooms};
-use crate::protocol::MessageKind;
-use crate::scene::Stretch;
-use crate::scene::causes::{Causes, Record};
-use crate::scene::diagram::activities::Activity;
-use crate::scene::diagram::columns::Measured;
-use crate::scene::diagram::fit::Fit;
-use crate::scene::diagram::focus::{Focus, causes_of_round};
-use crate::scene::diagram::folding::Priorities;
-use crate::scene::diagram::plot::{Plot, Stop};
-use crate::scene::diagram::ruler::Detail;
-use crate::scene::diagram::{Form, Story, Window};
+use crate::Stretch;
+use crate::causes::{Causes, Record};
+use crate::diagram::activities::Activity;
+use crate::diagram::columns::Measured;
+use crate::diagram::fit::Fit;
+use crate::diagram::focus::{Focus, causes_of_round};
+use crate::diagram::folding::Priorities;
+use crate::diagram::plot::{Plot, Stop};
+use crate::diagram::ruler::Detail;
+use crate::diagram::{Form, Story, Window};
+use protocol::MessageKind;
 
 /// No window has room for more columns than these.
 const COLUMNS_MAX: usize = 32;

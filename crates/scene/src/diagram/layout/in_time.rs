@@ -2,11 +2,11 @@
 
 use super::by_round::priorities;
 use super::{Layout, rooms};
-use crate::scene::causes::Causes;
-use crate::scene::diagram::focus::Focus;
-use crate::scene::diagram::ruler::{Arrangement, Detail, Ruler, SHORT_RUN};
-use crate::scene::diagram::time_axis::TimeAxis;
-use crate::scene::diagram::{Story, Window};
+use crate::causes::Causes;
+use crate::diagram::focus::Focus;
+use crate::diagram::ruler::{Arrangement, Detail, Ruler, SHORT_RUN};
+use crate::diagram::time_axis::TimeAxis;
+use crate::diagram::{Story, Window};
 
 /// The parts of the axis that may give way to old causes.
 const SHARES: [f32; 3] = [0.25, 0.5, 0.7];

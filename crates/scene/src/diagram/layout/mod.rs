@@ -18,11 +18,11 @@ use super::ruler::{Arrangement, Detail, Extent, Room, Ruler, SHORT_RUN, USUAL_RU
 use super::time_axis::{TimeAxis, time_at};
 use super::wording::Wording;
 use super::{Form, Story, Window};
-use crate::protocol::Map;
-use crate::scene::causes::Causes;
-use crate::scene::typesetting::count;
-use crate::scene::{Size, Stretch};
-use crate::sim::Time;
+use crate::causes::Causes;
+use crate::typesetting::count;
+use crate::{Size, Stretch};
+use protocol::Map;
+use sim::Time;
 use std::collections::BTreeMap;
 
 /// No window has room for more steps than these.

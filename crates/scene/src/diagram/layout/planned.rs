@@ -1,17 +1,17 @@
 //! Lays out a run that is known in advance. Nothing folds, and nothing moves from one step to the next.
 
 use super::{Layout, rooms};
-use crate::protocol::MessageKind;
-use crate::scene::Stretch;
-use crate::scene::alignment::{Aligned, align};
-use crate::scene::causes::Causes;
-use crate::scene::diagram::activities::Activity;
-use crate::scene::diagram::columns::Measured;
-use crate::scene::diagram::plan::{Plan, PlannedRun};
-use crate::scene::diagram::plot::Topic;
-use crate::scene::diagram::ruler::{Arrangement, Detail, Room, Ruler};
-use crate::scene::diagram::{Story, Window};
-use crate::sim::replay::purpose;
+use crate::Stretch;
+use crate::alignment::{Aligned, align};
+use crate::causes::Causes;
+use crate::diagram::activities::Activity;
+use crate::diagram::columns::Measured;
+use crate::diagram::plan::{Plan, PlannedRun};
+use crate::diagram::plot::Topic;
+use crate::diagram::ruler::{Arrangement, Detail, Room, Ruler};
+use crate::diagram::{Story, Window};
+use protocol::MessageKind;
+use sim::replay::purpose;
 use std::mem::{Discriminant, discriminant};
 
 /// Headings are pills, unless those need type that is smaller than this share of what narrow headings allow.

@@ -1,9 +1,9 @@
 //! The display of the early consensus attempts, which have no ballots.
 
 use super::{Depiction, Pseudocode, Refusal, Samples, Style, Summary, Template};
-use crate::protocol::attempts::{Config, Rule};
-use crate::protocol::{self, Cluster, Role};
-use crate::scene::stage::card::{CardBuilder, Line};
+use crate::stage::card::{CardBuilder, Line};
+use protocol::attempts::{Config, Rule};
+use protocol::{Cluster, Role};
 
 impl Depiction for Config {
     fn style(&self) -> Style {

@@ -1,9 +1,9 @@
 //! The display of the replicated bank account.
 
 use super::{Achievement, Depiction, LogStyle, Pseudocode, Refusal, Samples, Style, Summary, Template};
-use crate::protocol::bank::{Config, Order, Rule};
-use crate::protocol::{self, Cluster, FieldKey, Role};
-use crate::scene::stage::card::{CardBuilder, Line};
+use crate::stage::card::{CardBuilder, Line};
+use protocol::bank::{Config, Order, Rule};
+use protocol::{Cluster, FieldKey, Role};
 
 impl Depiction for Config {
     fn style(&self) -> Style {

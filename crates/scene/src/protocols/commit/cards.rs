@@ -1,9 +1,9 @@
 //! The node cards for atomic commitment.
 
-use crate::protocol::{FieldKey, FieldValue, NodeState};
-use crate::scene::outcome_slot;
-use crate::scene::stage::card::{CardBuilder, Dots, Line, ValuePill};
-use crate::text::state_word;
+use crate::outcome_slot;
+use crate::stage::card::{CardBuilder, Dots, Line, ValuePill};
+use protocol::{FieldKey, FieldValue, NodeState};
+use text::state_word;
 
 impl CardBuilder<'_> {
     /// Returns the line for a node's commit state. A decision is drawn as a pill because it is final.

@@ -3,9 +3,9 @@
 pub(crate) mod cards;
 
 use super::{Depiction, Pseudocode, Refusal, Samples, Style, Summary, Template};
-use crate::protocol::commit::{Config, Rule};
-use crate::protocol::{self, Cluster, Role};
-use crate::scene::stage::card::{CardBuilder, Line};
+use crate::stage::card::{CardBuilder, Line};
+use protocol::commit::{Config, Rule};
+use protocol::{Cluster, Role};
 
 impl Depiction for Config {
     fn style(&self) -> Style {
@@ -30,7 +30,7 @@ impl Depiction for Config {
     }
 
     fn template(&self, samples: &Samples<'_>, _: Role) -> Template {
-        let state = samples.text("field-state", &crate::text::state_word(protocol::NodeState::PreCommit));
+        let state = samples.text("field-state", &text::state_word(protocol::NodeState::PreCommit));
         Template { headlines: Vec::new(), lines: vec![state, samples.count("field-yes-votes")], rows: 2 }
     }
 

@@ -1,9 +1,9 @@
 //! The display of leader election.
 
 use super::{Achievement, Depiction, Pseudocode, Refusal, Samples, Style, Summary, Template};
-use crate::protocol::election::{Config, Drives, ElectionRule, Rule};
-use crate::protocol::{self, Cluster, Role, synod};
-use crate::scene::stage::card::{CardBuilder, Line};
+use crate::stage::card::{CardBuilder, Line};
+use protocol::election::{Config, Drives, ElectionRule, Rule};
+use protocol::{Cluster, Role, synod};
 
 impl Depiction for Config {
     fn style(&self) -> Style {

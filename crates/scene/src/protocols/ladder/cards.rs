@@ -1,10 +1,10 @@
 //! The cards of clients, and of servers on the ladder. A server's log is the slots of its row.
 
-use crate::protocol::ladder::{Config, Server, Takeover};
-use crate::protocol::{Context, FieldKey, FieldValue, Grant, NodeId, Sequence, Setup};
-use crate::scene::stage::card::{CardBuilder, Dots, Line};
-use crate::scene::stage::card_size::{Samples, Template};
-use crate::text::{Terms, say};
+use crate::stage::card::{CardBuilder, Dots, Line};
+use crate::stage::card_size::{Samples, Template};
+use protocol::ladder::{Config, Server, Takeover};
+use protocol::{Context, FieldKey, FieldValue, Grant, NodeId, Sequence, Setup};
+use text::{Terms, say};
 
 /// The maximum number of commands to show. A longer state is summarized by its length.
 const COMMANDS_SHOWN: u32 = 3;

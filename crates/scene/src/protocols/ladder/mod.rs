@@ -8,14 +8,14 @@ pub(crate) mod rungs;
 use super::{
     Achievement, ChangeOfMembers, Depiction, LogStyle, Pseudocode, Refusal, Samples, Style, Summary, Template,
 };
-use crate::protocol::ladder::textbook::{RECONFIGURE, Reads};
-use crate::protocol::ladder::{Config, Rule};
-use crate::protocol::{self, Cluster, Context, NodeId, NodeState, Role, Value};
-use crate::scene::View;
-use crate::scene::stage::card::{CardBuilder, Line};
-use crate::scene::stage::refusals::Ground;
-use crate::sim::World;
-use crate::text::{say, state_word};
+use crate::View;
+use crate::stage::card::{CardBuilder, Line};
+use crate::stage::refusals::Ground;
+use protocol::ladder::textbook::{RECONFIGURE, Reads};
+use protocol::ladder::{Config, Rule};
+use protocol::{Cluster, Context, NodeId, NodeState, Role, Value};
+use sim::World;
+use text::{say, state_word};
 
 impl Depiction for Config {
     fn style(&self) -> Style {

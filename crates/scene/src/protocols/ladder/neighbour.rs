@@ -1,13 +1,13 @@
 //! The outcome of replaying a schedule on an adjacent rung, including the events that had to be skipped.
 
-use crate::protocol::Setup;
-use crate::protocol::saturating_u32;
-use crate::scene::event_words;
-use crate::sim::History;
-use crate::sim::transpose;
-use crate::text::Label as _;
-use crate::text::{Terms, say};
+use crate::event_words;
+use protocol::Setup;
+use protocol::saturating_u32;
+use sim::History;
+use sim::transpose;
 use std::rc::Rc;
+use text::Label as _;
+use text::{Terms, say};
 
 /// A schedule replayed on the rung above or below.
 #[derive(Clone, Debug, PartialEq)]

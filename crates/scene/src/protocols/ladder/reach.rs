@@ -1,15 +1,15 @@
 //! Explains the answer to "Can these logs occur?".
 
-use crate::check::logs::search::PlannedBallot;
-use crate::check::logs::{LogObstacle, Witness, reach_logs};
-use crate::check::{LogTable, ReachError, VoteTable};
-use crate::protocol::{NodeId, NodeSet, Setup};
-use crate::scene::protocols::synod::reach::{Names, ReachView, obstacle_text};
-use crate::text::say;
+use crate::protocols::synod::reach::{Names, ReachView, obstacle_text};
+use check::logs::search::PlannedBallot;
+use check::logs::{LogObstacle, Witness, reach_logs};
+use check::{LogTable, ReachError, VoteTable};
+use protocol::{NodeId, NodeSet, Setup};
+use text::say;
 
-pub(in crate::scene) const SERVERS: Names = Names('S');
+pub(crate) const SERVERS: Names = Names('S');
 
-pub(in crate::scene) fn log_view(table: &LogTable) -> Result<ReachView, ReachError> {
+pub(crate) fn log_view(table: &LogTable) -> Result<ReachView, ReachError> {
     let (run, explanation) = match reach_logs(table)? {
         Ok(Witness { run, plan }) => {
             let config = if let Setup::Ladder(config) = &**run.world().setup() { Some(config) } else { None };

@@ -2,10 +2,10 @@
 //!
 //! The differences between rungs are computed from the protocols and their pseudo-code.
 
-use crate::protocol::ladder::Rung;
-use crate::protocol::{FieldKey, MessageKind, NodeId, Setup};
-use crate::scene::panels::rules::{base_protocol, changed_lines};
-use crate::text::{Terms, say};
+use crate::panels::rules::{base_protocol, changed_lines};
+use protocol::ladder::Rung;
+use protocol::{FieldKey, MessageKind, NodeId, Setup};
+use text::{Terms, say};
 
 /// A row in the overview of the ladder.
 #[derive(Clone, Debug, PartialEq, Eq)]

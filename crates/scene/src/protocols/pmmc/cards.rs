@@ -1,8 +1,8 @@
 //! The cards of Paxos Made Moderately Complex. Pvalues, proposals and decisions are the slots of their rows.
 
-use crate::protocol::{FieldKey, FieldValue, NodeSet, Setup};
-use crate::scene::stage::card::{CardBuilder, Dots, Line};
-use crate::text::say;
+use crate::stage::card::{CardBuilder, Dots, Line};
+use protocol::{FieldKey, FieldValue, NodeSet, Setup};
+use text::say;
 
 impl CardBuilder<'_> {
     /// Returns the lines for a replica's next slots and its application state.

@@ -1,9 +1,9 @@
 //! A chart comparing election policies by the number of ballots needed to decide a command.
 
-use crate::scene::drawing::{Anchor, Ink, Shape};
-use crate::scene::illustration::{Illustration, Pen};
-use crate::scene::stage::place::{Point, Rect};
-use crate::text::{Arg, say};
+use crate::drawing::{Anchor, Ink, Shape};
+use crate::illustration::{Illustration, Pen};
+use crate::stage::place::{Point, Rect};
+use text::{Arg, say};
 
 /// The inclusive upper bounds of the histogram's buckets, in ballots. A final bucket counts all larger values.
 pub const ELECTION_BOUNDS: [u32; 5] = [3, 4, 6, 9, 15];

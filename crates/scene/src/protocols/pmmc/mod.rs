@@ -4,12 +4,12 @@ pub(crate) mod cards;
 pub(crate) mod election_chart;
 
 use super::{Achievement, Depiction, LogStyle, Pseudocode, Refusal, Samples, Style, Summary, Template};
-use crate::protocol::pmmc::{Config, Rule};
-use crate::protocol::store::Application;
-use crate::protocol::synod::Adoption;
-use crate::protocol::{self, Cluster, NodeId, Role};
-use crate::scene::stage::card::{CardBuilder, Line};
-use crate::sim::World;
+use crate::stage::card::{CardBuilder, Line};
+use protocol::pmmc::{Config, Rule};
+use protocol::store::Application;
+use protocol::synod::Adoption;
+use protocol::{Cluster, NodeId, Role};
+use sim::World;
 
 impl Depiction for Config {
     fn offers_direct_commands(&self, world: &World, node: NodeId) -> bool {
@@ -48,7 +48,7 @@ impl Depiction for Config {
                 Template { headlines: Vec::new(), lines, rows: 2 }
             }
             Role::Replica => {
-                let slots = crate::text::say("card-slots", &[("in", "4".into()), ("out", "4".into())]);
+                let slots = text::say("card-slots", &[("in", "4".into()), ("out", "4".into())]);
                 let state =
                     (self.application != Application::Nothing).then(|| samples.text("card-balance", "$400"));
                 let lines = [Line::plain(String::new(), slots)].into_iter().chain(state).collect();

@@ -1,17 +1,17 @@
 //! Raft beside Multi-Paxos: the logs of both runs after a script.
 
 use super::differences::{Difference, differences, is_settled};
-use crate::protocol::{NodeId, NodeSet};
-use crate::scene::tables::grid::terms::fit_into_palette;
-use crate::scene::{CellState, Emphasis, Grid, GridCell, GridKind, GridRow, ValuePill};
-use crate::sim::World;
-use crate::sim::side_by_side::{Move, SERVERS, Side, next_command};
-use crate::text::{Label as _, Notation, Terms, node_label, say};
+use crate::tables::grid::terms::fit_into_palette;
+use crate::{CellState, Emphasis, Grid, GridCell, GridKind, GridRow, ValuePill};
+use protocol::{NodeId, NodeSet};
+use sim::World;
+use sim::side_by_side::{Move, SERVERS, Side, next_command};
+use text::{Label as _, Notation, Terms, node_label, say};
 
 const COLUMNS: std::ops::RangeInclusive<u32> = 3..=6;
 
 /// Both runs after a script. Raft comes first.
-pub(crate) struct Comparison {
+pub struct Comparison {
     pub sides: [Side; 2],
     pub grids: [Grid; 2],
     pub differences: Vec<Difference>,
@@ -41,7 +41,7 @@ pub(super) fn servers() -> impl Iterator<Item = NodeId> + Clone {
     (0..SERVERS).map(NodeId)
 }
 
-pub(crate) fn server_name(server: NodeId) -> String {
+pub fn server_name(server: NodeId) -> String {
     node_label(&format!("S{}", server.0 + 1))
 }
 
@@ -50,7 +50,7 @@ pub(super) fn names(servers: impl Iterator<Item = NodeId>) -> String {
 }
 
 /// Describes the last of these moves.
-pub(crate) fn last_move_text(moves: &[Move]) -> String {
+pub fn last_move_text(moves: &[Move]) -> String {
     let Some((last, earlier)) = moves.split_last() else { return say("compare-start", &[]) };
     let args = [
         ("nodes", names(last.servers().iter()).into()),

@@ -1,16 +1,16 @@
 //! Where Raft and Multi-Paxos part after the same script. The topics follow Howard and Mortier, *Paxos vs Raft* (2020).
 
 use super::comparison::{names, server_name, servers};
-use crate::check::reached_voters;
-use crate::protocol::raft::Rule;
-use crate::protocol::{NodeId, NodeSet, Proposal, Value};
-use crate::sim::World;
-use crate::sim::side_by_side::{Move, Side};
-use crate::text::{Arg, say};
+use check::reached_voters;
+use protocol::raft::Rule;
+use protocol::{NodeId, NodeSet, Proposal, Value};
+use sim::World;
+use sim::side_by_side::{Move, Side};
+use text::{Arg, say};
 
 #[derive(Clone, Copy, Debug, PartialEq, Eq, strum::IntoStaticStr)]
 #[strum(serialize_all = "kebab-case")]
-pub(crate) enum Topic {
+pub enum Topic {
     WhoLeads,
     Learning,
     OldEntry,
@@ -25,7 +25,7 @@ impl Topic {
 }
 
 #[derive(Clone, Debug, PartialEq, Eq)]
-pub(crate) struct Difference {
+pub struct Difference {
     pub topic: Topic,
     /// What happened in Raft, and in Multi-Paxos.
     pub sentences: [String; 2],

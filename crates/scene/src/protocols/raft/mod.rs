@@ -1,16 +1,16 @@
 //! The display of Raft.
 
-pub(crate) mod comparison;
+pub mod comparison;
 mod differences;
 pub(crate) mod reach;
 
 use super::{Achievement, Depiction, LogStyle, Pseudocode, Refusal, Samples, Style, Summary, Template};
-use crate::protocol::raft::{Config, KEY, Rule};
-use crate::protocol::{self, FieldKey, FieldValue, NodeId, Phase, Role};
-use crate::scene::stage::card::{CardBuilder, Line};
-use crate::scene::stage::refusals::Ground;
-use crate::sim::World;
-use crate::text::say;
+use crate::stage::card::{CardBuilder, Line};
+use crate::stage::refusals::Ground;
+use protocol::raft::{Config, KEY, Rule};
+use protocol::{FieldKey, FieldValue, NodeId, Phase, Role};
+use sim::World;
+use text::say;
 
 impl Depiction for Config {
     fn style(&self) -> Style {

@@ -1,13 +1,13 @@
 //! Explains the answer to "Can these Raft logs occur?".
 
-use crate::check::VoteTable;
-use crate::check::raft_reach::{Reign, TermTable, TooHard, witness};
-use crate::check::typed_table::fields::as_terms;
-use crate::protocol::raft::Config;
-use crate::protocol::{Map, NodeId, Setup, saturating_u32};
-use crate::scene::ReachView;
-use crate::scene::protocols::ladder::reach::SERVERS;
-use crate::text::{Notation, Terms, say};
+use crate::ReachView;
+use crate::protocols::ladder::reach::SERVERS;
+use check::VoteTable;
+use check::raft_reach::{Reign, TermTable, TooHard, witness};
+use check::typed_table::fields::as_terms;
+use protocol::raft::Config;
+use protocol::{Map, NodeId, Setup, saturating_u32};
+use text::{Notation, Terms, say};
 
 /// Checks whether Raft can reach logs such as `111 1222 1113`. The error is a message for the user.
 pub fn raft_reach_view(text: &str) -> Result<ReachView, String> {

@@ -1,12 +1,12 @@
 //! The display of a student's code. Cards show the script's own fields.
 
 use super::{Depiction, Pseudocode, Refusal, Samples, Style, Summary, Template};
-use crate::protocol::saturating_u32;
-use crate::protocol::script::{Config, Data, Node, Rule, Variable, shortened};
-use crate::protocol::{self, Cluster, NodeId, Role, Value};
-use crate::scene::lab::sample_ballot;
-use crate::scene::stage::card::{CardBuilder, Line};
-use crate::text::say;
+use crate::lab::sample_ballot;
+use crate::stage::card::{CardBuilder, Line};
+use protocol::saturating_u32;
+use protocol::script::{Config, Data, Node, Rule, Variable, shortened};
+use protocol::{Cluster, NodeId, Role, Value};
+use text::say;
 
 /// The most lines on a card. The inspector lists every field in full.
 const LINES_MAX: usize = 6;

@@ -1,9 +1,9 @@
 //! The state of proposers, acceptors, learners and servers as lines of text. The diagram shows them at the end of a lane, and
 //! the stage on the cards of servers that have no ballots.
 
-use crate::protocol::{Ballot, FieldKey, FieldValue, Phase, Proposal};
-use crate::scene::stage::card::{CardBuilder, Dots, Line, vote_pill};
-use crate::text::{Arg, say};
+use crate::stage::card::{CardBuilder, Dots, Line, vote_pill};
+use protocol::{Ballot, FieldKey, FieldValue, Phase, Proposal};
+use text::{Arg, say};
 
 impl CardBuilder<'_> {
     pub(crate) fn proposer_lines(&self) -> Vec<Line> {
@@ -27,7 +27,7 @@ impl CardBuilder<'_> {
             Phase::Idle => return lines,
             Phase::Preparing => (FieldKey::Promises, self.view.terms.field(FieldKey::Promises)),
             Phase::Accepting | Phase::Chosen => {
-                (FieldKey::Acceptances, self.view.terms.kind(crate::protocol::MessageKind::Accepted))
+                (FieldKey::Acceptances, self.view.terms.kind(protocol::MessageKind::Accepted))
             }
         };
         lines.push(Line { dots: self.dots(key), ..self.line(key, label) });

@@ -8,9 +8,9 @@ pub(crate) mod specification;
 pub(crate) mod state;
 
 use super::{Depiction, Pseudocode, Refusal, Style, Summary};
-use crate::protocol::synod::{Adoption, Config, Layout, Learning, Rule};
-use crate::protocol::{self, Cluster, MessageKind, Role};
-use crate::scene::stage::card::{CardBuilder, Line};
+use crate::stage::card::{CardBuilder, Line};
+use protocol::synod::{Adoption, Config, Layout, Learning, Rule};
+use protocol::{Cluster, MessageKind, Role};
 
 impl Depiction for Config {
     fn style(&self) -> Style {

@@ -1,10 +1,10 @@
 //! The phase that the last step belongs to: prepare, promise, accept or learn.
 
-use crate::protocol::MessageKind;
-use crate::scene::protocols::depiction;
-use crate::scene::{View, hue};
-use crate::sim::Step;
-use crate::text::say;
+use crate::protocols::depiction;
+use crate::{View, hue};
+use protocol::MessageKind;
+use sim::Step;
+use text::say;
 
 /// A phase of a ballot.
 #[derive(Clone, Copy, Debug, PartialEq, Eq, PartialOrd, Ord)]

@@ -1,11 +1,11 @@
 //! Explains which values can still be chosen, and why.
 
-use crate::check::{Prospect, choosable, missing_rule};
-use crate::protocol::{NodeSet, Value};
-use crate::scene::stage::fit::SHORT_LENGTH;
-use crate::scene::typesetting::ShortForms;
-use crate::scene::{ValuePill, View, value_slot};
-use crate::text::{Arg, say};
+use crate::stage::fit::SHORT_LENGTH;
+use crate::typesetting::ShortForms;
+use crate::{ValuePill, View, value_slot};
+use check::{Prospect, choosable, missing_rule};
+use protocol::{NodeSet, Value};
+use text::{Arg, say};
 
 /// An explanation of whether a value can still be chosen.
 #[derive(Clone, Debug, PartialEq, Eq)]

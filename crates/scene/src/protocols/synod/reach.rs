@@ -1,14 +1,14 @@
 //! Explains the answer to "Can this state happen?".
 
-use crate::check::logs::LogTarget;
-use crate::check::typed_table::fields::as_votes;
-use crate::check::typed_table::pairs::{Dotted, dotted};
-use crate::check::typed_table::{EMPTY, Layout, split_at_slashes, written};
-use crate::check::{Impossibility, LastVote, LogTable, Obstacle, ReachError, Reachability, VoteTable, reach};
-use crate::protocol::{Map, NodeId, Proposal};
-use crate::scene::protocols::ladder::reach::log_view;
-use crate::sim::History;
-use crate::text::{Notation, Terms, node_label, say};
+use crate::protocols::ladder::reach::log_view;
+use check::logs::LogTarget;
+use check::typed_table::fields::as_votes;
+use check::typed_table::pairs::{Dotted, dotted};
+use check::typed_table::{EMPTY, Layout, split_at_slashes, written};
+use check::{Impossibility, LastVote, LogTable, Obstacle, ReachError, Reachability, VoteTable, reach};
+use protocol::{Map, NodeId, Proposal};
+use sim::History;
+use text::{Notation, Terms, node_label, say};
 
 /// A reachability verdict with its explanation.
 pub struct ReachView {
@@ -35,7 +35,7 @@ pub fn reach_view(text: &str) -> Result<ReachView, String> {
         VoteTable::parse(text).and_then(|(table, renumbered)| Ok((vote_view(&table)?, renumbered)))
     };
     let (mut view, renumbered) = answer.map_err(|error| match error {
-        ReachError::Cell(cell) if crate::check::lacks_value(&cell) => {
+        ReachError::Cell(cell) if check::lacks_value(&cell) => {
             say("reach-no-value", &[("text", cell.into())])
         }
         ReachError::Cell(cell) if LogTable::is_meant(text) => say("logs-bad-cell", &[("text", cell.into())]),
@@ -144,7 +144,7 @@ fn ballots(table: &VoteTable, run: &History) -> Vec<String> {
 }
 
 /// Works through the promises of these acceptors for a new ballot.
-pub(crate) fn quorum_reports(table: &VoteTable, members: &[usize]) -> String {
+pub fn quorum_reports(table: &VoteTable, members: &[usize]) -> String {
     reports(members.iter().map(|&index| (ACCEPTORS.of(index), table.votes()[index].clone())))
 }
 

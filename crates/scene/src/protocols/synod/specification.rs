@@ -3,15 +3,15 @@
 //! It shows the action matching the last step, the conjuncts that allowed it or the one it violated, the variables'
 //! values, and the actions that an event could take next. The mapping comes from `check/protocols/synod/refinement.rs`.
 
-use crate::check::{
+use crate::panels::rules::lines_of;
+use check::{
     Breach, Idle, Natural, SpecMessage, SpecState, Taken, Vote, enabled_actions, explain, idle_actions,
 };
-use crate::protocol::saturating_u32;
-use crate::protocol::synod::Config;
-use crate::protocol::{Ballot, NodeId, NodeSet, Numbering, Setup};
-use crate::scene::panels::rules::lines_of;
-use crate::sim::{Event, History};
-use crate::text::{Arg, Notation, Terms, say};
+use protocol::saturating_u32;
+use protocol::synod::Config;
+use protocol::{Ballot, NodeId, NodeSet, Numbering, Setup};
+use sim::{Event, History};
+use text::{Arg, Notation, Terms, say};
 
 /// The specification panel at one moment of a single-decree Paxos run.
 #[derive(Clone, Debug, PartialEq)]

@@ -1,10 +1,10 @@
 //! The facts about a run of single-decree Paxos that the stage draws.
 
-use crate::protocol::synod::{self, Adoption, Config, Learner, Proposer};
-use crate::protocol::{Ballot, MessageKind, Node, NodeId, NodeSet, Phase, Proposal};
-use crate::scene::StepGroup;
-use crate::scene::protocols::depiction;
-use crate::sim::{Choice, World};
+use crate::StepGroup;
+use crate::protocols::depiction;
+use protocol::synod::{self, Adoption, Config, Learner, Proposer};
+use protocol::{Ballot, MessageKind, Node, NodeId, NodeSet, Phase, Proposal};
+use sim::{Choice, World};
 
 /// The number of steps in which to look for a quorum of promises. The ledger keeps those that have led to a proposal.
 const STEPS_MAX: usize = 500;

@@ -3,14 +3,14 @@
 
 use super::measures::GAP;
 use super::{BallotColumn, Ballots};
-use crate::protocol::Role;
-use crate::scene::protocols::synod::state::first_choices;
-use crate::scene::stage::fit::SHORT_LENGTH;
-use crate::scene::stage::piece::{Piece, PieceKind, Tint};
-use crate::scene::stage::rows::{self, Key, NOTE_HEIGHT, OUTLINE_MARGIN, Quorum, above_rows};
-use crate::scene::typesetting::{Font, Placer};
-use crate::scene::{Curve, NodeLayout, Point, Rect, owner_slot};
-use crate::text::say;
+use crate::protocols::synod::state::first_choices;
+use crate::stage::fit::SHORT_LENGTH;
+use crate::stage::piece::{Piece, PieceKind, Tint};
+use crate::stage::rows::{self, Key, NOTE_HEIGHT, OUTLINE_MARGIN, Quorum, above_rows};
+use crate::typesetting::{Font, Placer};
+use crate::{Curve, NodeLayout, Point, Rect, owner_slot};
+use protocol::Role;
+use text::say;
 
 /// The way by which an adopted value has come from an acceptor's vote.
 #[derive(Clone, Copy, Debug, PartialEq)]
@@ -92,7 +92,7 @@ impl Ballots<'_> {
             Role::Acceptor
         };
         let keys = [
-            Key::Word(crate::text::plural_role(role)),
+            Key::Word(text::plural_role(role)),
             Key::Sample(PieceKind::Bar, notation.say("card-promised", &[])),
             Key::Sample(PieceKind::Vote, notation.say("card-accepted", &[])),
         ];
@@ -103,7 +103,7 @@ impl Ballots<'_> {
         let world = self.view.world;
         let decided = if self.view.is_secret { Vec::new() } else { first_choices(world) };
         let tint = if decided.len() > 1 { Tint::Fault } else { Tint::Chosen };
-        let quorum = |(index, choice): (usize, &&crate::sim::Choice)| {
+        let quorum = |(index, choice): (usize, &&sim::Choice)| {
             let members = world.ledger().acceptors_of(self.view.setup(), choice);
             let value = self.short.value(choice.proposal.value.as_str(), SHORT_LENGTH);
             let args = [

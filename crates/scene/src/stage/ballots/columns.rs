@@ -4,11 +4,11 @@
 //! oldest first.
 
 use super::measures::{Measures, ballot_forms};
-use crate::protocol::{Ballot, MessageKind, Numbering};
-use crate::scene::View;
-use crate::scene::protocols::synod::state::{PromiseQuorum, first_choices, proposer};
-use crate::scene::stage::Recent;
-use crate::scene::typesetting::{Font, ShortForms};
+use crate::View;
+use crate::protocols::synod::state::{PromiseQuorum, first_choices, proposer};
+use crate::stage::Recent;
+use crate::typesetting::{Font, ShortForms};
+use protocol::{Ballot, MessageKind, Numbering};
 use std::ops::Range;
 
 /// The number of steps in which to look for ballots. No row has room for those of more.
@@ -111,7 +111,7 @@ fn past_ballots(recent: &Recent<'_>) -> Vec<Ballot> {
         steps.filter_map(|step| step.sent.first().or(step.lost.first())).map(|packet| &packet.message);
     let requests =
         messages.filter(|message| matches!(message.kind(), MessageKind::Prepare | MessageKind::Accept));
-    requests.filter_map(crate::protocol::Message::ballot).collect()
+    requests.filter_map(protocol::Message::ballot).collect()
 }
 
 fn causes(view: &View<'_>, recent: &Recent<'_>, quorum: Option<PromiseQuorum>) -> Vec<(Ballot, Weight)> {

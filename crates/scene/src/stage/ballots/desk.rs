@@ -3,12 +3,12 @@
 use super::measures::{DISC, GAP, HEAD, PADDING, REPORT_LINE, SEAT_LINE, VALUE_LINE};
 use super::seats::{Seats, SeatsRoom};
 use super::{Ballots, Subject};
-use crate::protocol::synod::{Learning, Proposer};
-use crate::protocol::{FieldKey, FieldValue, NodeId, Phase, Value};
-use crate::scene::protocols::synod::state::{adopted, learner, proposer};
-use crate::scene::stage::piece::{Piece, PieceKind, Tint};
-use crate::scene::{Rect, node_slot};
-use crate::sim::World;
+use crate::protocols::synod::state::{adopted, learner, proposer};
+use crate::stage::piece::{Piece, PieceKind, Tint};
+use crate::{Rect, node_slot};
+use protocol::synod::{Learning, Proposer};
+use protocol::{FieldKey, FieldValue, NodeId, Phase, Value};
+use sim::World;
 
 /// What a node does with the value on its desk.
 #[derive(Clone, Copy, PartialEq, strum::IntoStaticStr)]

@@ -1,20 +1,20 @@
 //! The sizes of rows, desks and their pieces at unit 1. They follow from the cluster alone, so no step moves a card.
 
-use crate::protocol::synod::{Config, Layout, Learning};
-use crate::protocol::{Ballot, NodeId, Role};
-use crate::scene::View;
-use crate::scene::protocols::depiction;
-use crate::scene::stage::card_size::{CardSize, Widths};
-use crate::scene::stage::fit::{Fitter, SHORT_LENGTH};
-use crate::scene::stage::piece::{DISC_PADDING, STAR_WIDTH};
-use crate::scene::typesetting::{Font, ShortForms, count};
+use crate::View;
+use crate::protocols::depiction;
+use crate::stage::card_size::{CardSize, Widths};
+use crate::stage::fit::{Fitter, SHORT_LENGTH};
+use crate::stage::piece::{DISC_PADDING, STAR_WIDTH};
+use crate::typesetting::{Font, ShortForms, count};
+use protocol::synod::{Config, Layout, Learning};
+use protocol::{Ballot, NodeId, Role};
 
 pub(super) const PADDING: f32 = 8.0;
 pub(super) const GAP: f32 = 4.0;
 pub(super) const DISC: f32 = 28.0;
 pub(super) const VALUE_FONT_SIZE: u8 = 15;
 /// The heights of a desk's lines, from the top.
-pub(in crate::scene::stage) const HEAD: f32 = 22.0;
+pub(in crate::stage) const HEAD: f32 = 22.0;
 pub(super) const VALUE_LINE: f32 = 34.0;
 pub(super) const SEAT_LINE: f32 = 19.0;
 pub(super) const REPORT_LINE: f32 = 18.0;
@@ -29,7 +29,7 @@ const FULL_DESKS_MAX: usize = 3;
 const CAPTIONS: [&str; 6] =
     ["desk-wants", "desk-adopts", "desk-proposes", "field-learned", "field-promises", "desk-votes"];
 
-pub(in crate::scene::stage) struct Measures {
+pub(in crate::stage) struct Measures {
     /// The width of the longest value's disc, and of a ballot's column.
     pub(super) value: f32,
     pub(super) column: f32,
@@ -47,7 +47,7 @@ pub(in crate::scene::stage) struct Measures {
 }
 
 /// Returns a ballot in full, and without the parentheses of a pair.
-pub(in crate::scene) fn ballot_forms(view: &View<'_>, short: &ShortForms, ballot: Ballot) -> [String; 2] {
+pub(crate) fn ballot_forms(view: &View<'_>, short: &ShortForms, ballot: Ballot) -> [String; 2] {
     let text = view.notation().ballot(ballot);
     [short.within(&text, SHORT_LENGTH), short.within(&text, 3).replace(['(', ')'], "")]
 }
@@ -175,7 +175,7 @@ fn status_width(view: &View<'_>, is_narrow: bool) -> f32 {
 }
 
 /// Returns the size of a role's cards, if the protocol is single-decree Paxos.
-pub(in crate::scene::stage) fn card_size(view: &View<'_>, role: Role) -> Option<CardSize> {
+pub(in crate::stage) fn card_size(view: &View<'_>, role: Role) -> Option<CardSize> {
     let config = depiction(view.setup()).paxos()?;
     let [wide, narrow] = [false, true].map(|is_narrow| Measures::new(view, config, is_narrow));
     let full_desk = HEAD + VALUE_LINE + SEAT_LINE + REPORT_LINE + FOOT;

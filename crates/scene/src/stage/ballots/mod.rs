@@ -6,7 +6,7 @@
 mod audience;
 mod columns;
 mod desk;
-pub(in crate::scene) mod measures;
+pub(crate) mod measures;
 mod row;
 mod seats;
 
@@ -20,14 +20,14 @@ use super::piece::{Cue, Piece, PieceKind, Tint};
 use super::reports::{ReportedVote, reports};
 use super::rows::{Ends, Rows};
 use super::{Effect, NodeLayout, Point, Recent, Rect};
-use crate::protocol::synod::Config;
-use crate::protocol::{Ballot, NodeId, Phase, Role, Value};
-use crate::scene::protocols::synod::state::{PromiseQuorum, adopted, latest_promise_quorum};
-use crate::scene::typesetting::{Placer, ShortForms};
-use crate::scene::{Severity, View, value_slot};
-use crate::sim::World;
+use crate::protocols::synod::state::{PromiseQuorum, adopted, latest_promise_quorum};
+use crate::typesetting::{Placer, ShortForms};
+use crate::{Severity, View, value_slot};
 use columns::Columns;
 use measures::Measures;
+use protocol::synod::Config;
+use protocol::{Ballot, NodeId, Phase, Role, Value};
+use sim::World;
 
 /// What the pieces of all nodes share.
 pub(super) struct Ballots<'a> {

@@ -2,10 +2,10 @@
 
 use super::measures::{DISC, GAP};
 use super::{BallotColumn, Ballots, Subject};
-use crate::protocol::synod::Promises;
-use crate::protocol::{Ballot, Proposal};
-use crate::scene::stage::piece::{Piece, PieceKind, Tint};
-use crate::scene::{Point, Rect, owner_slot, value_slot};
+use crate::stage::piece::{Piece, PieceKind, Tint};
+use crate::{Point, Rect, owner_slot, value_slot};
+use protocol::synod::Promises;
+use protocol::{Ballot, Proposal};
 
 const BAR_WIDTH: f32 = 4.0;
 const GHOST: f32 = 17.0;

@@ -2,12 +2,12 @@
 
 use super::Ballots;
 use super::measures::{GAP, vote_text};
-use crate::protocol::{NodeId, NodeSet, Proposal, Set};
-use crate::scene::stage::fit::SHORT_LENGTH;
-use crate::scene::stage::piece::{Piece, PieceKind, STAR_WIDTH, Tint};
-use crate::scene::stage::reports::ReportedVote;
-use crate::scene::typesetting::count;
-use crate::scene::{Point, Rect, value_slot};
+use crate::stage::fit::SHORT_LENGTH;
+use crate::stage::piece::{Piece, PieceKind, STAR_WIDTH, Tint};
+use crate::stage::reports::ReportedVote;
+use crate::typesetting::count;
+use crate::{Point, Rect, value_slot};
+use protocol::{NodeId, NodeSet, Proposal, Set};
 
 const PITCH_MAX: f32 = 54.0;
 const BETWEEN_SEATS: f32 = 3.0;
@@ -36,7 +36,7 @@ struct Seated<'a> {
     seat: Rect,
 }
 
-pub(in crate::scene::stage) fn seat_key(kind: PieceKind, from: NodeId) -> String {
+pub(in crate::stage) fn seat_key(kind: PieceKind, from: NodeId) -> String {
     format!("{} {}", <&str>::from(kind), from.0)
 }
 

@@ -4,16 +4,16 @@
 use super::Logs;
 use super::cells::Ground;
 use super::columns::SlotColumn;
-use crate::protocol::{NodeSet, Phase, Role, Value};
-use crate::scene::protocols::{LogStyle, depiction};
-use crate::scene::stage::fit::GAP;
-use crate::scene::stage::piece::{Piece, PieceKind, Tint};
-use crate::scene::stage::rows::{self, Key, NOTE_HEIGHT, OUTLINE_MARGIN, Quorum, above_rows};
-use crate::scene::tables::grid::one_line::DISCARDED;
-use crate::scene::typesetting::{Font, Placer, count};
-use crate::scene::{CellState, Point, Rect, View, node_slot, owner_slot};
-use crate::sim::World;
-use crate::text::{Label as _, say};
+use crate::protocols::{LogStyle, depiction};
+use crate::stage::fit::GAP;
+use crate::stage::piece::{Piece, PieceKind, Tint};
+use crate::stage::rows::{self, Key, NOTE_HEIGHT, OUTLINE_MARGIN, Quorum, above_rows};
+use crate::tables::grid::one_line::DISCARDED;
+use crate::typesetting::{Font, Placer, count};
+use crate::{CellState, Point, Rect, View, node_slot, owner_slot};
+use protocol::{NodeSet, Phase, Role, Value};
+use sim::World;
+use text::{Label as _, Vocabulary, say};
 
 impl Logs<'_> {
     /// Returns a word that stands before the columns, as a line's label.

@@ -1,13 +1,13 @@
 //! What a row shows in one slot.
 
 use super::Logs;
-use crate::protocol::log_entry::Status;
-use crate::protocol::{Ballot, NodeId, Value};
-use crate::scene::stage::piece::{PieceKind, Tint};
-use crate::scene::tables::grid::terms::COLOURS;
-use crate::scene::{CellState, Emphasis, owner_slot};
-use crate::sim::World;
-use crate::text::say;
+use crate::stage::piece::{PieceKind, Tint};
+use crate::tables::grid::terms::COLOURS;
+use crate::{CellState, Emphasis, owner_slot};
+use protocol::log_entry::Status;
+use protocol::{Ballot, NodeId, Value};
+use sim::World;
+use text::say;
 
 /// A command, with the ballot in which it was accepted.
 #[derive(Clone, PartialEq)]

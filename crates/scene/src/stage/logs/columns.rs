@@ -2,11 +2,11 @@
 
 use super::Logs;
 use super::cells::Held;
-use crate::scene::protocols::ChangeOfMembers;
-use crate::scene::stage::fit::{GAP, SHORT_LENGTH};
-use crate::scene::stage::piece::{DISC_PADDING, PieceKind, STAR_WIDTH};
-use crate::scene::tables::grid::slots::active_slot;
-use crate::scene::typesetting::Font;
+use crate::protocols::ChangeOfMembers;
+use crate::stage::fit::{GAP, SHORT_LENGTH};
+use crate::stage::piece::{DISC_PADDING, PieceKind, STAR_WIDTH};
+use crate::tables::grid::slots::active_slot;
+use crate::typesetting::Font;
 use std::ops::Range;
 
 /// The least widths of a roomy slot and of a tight one, and the range for one with only a term.

@@ -1,16 +1,16 @@
 //! The size of a log's row at unit 1. It follows from the cluster alone, so no step moves a row.
 
-use crate::protocol::{NodeId, Role};
-use crate::scene::View;
-use crate::scene::protocols::depiction;
-use crate::scene::stage::card_size::{CardSize, Samples, Widths};
-use crate::scene::stage::fit::{Brevity, Fitter, GAP, PADDING_X, head_width, line_width};
-use crate::scene::stage::node::Face;
-use crate::scene::stage::rows::Ends;
-use crate::scene::typesetting::ShortForms;
+use crate::View;
+use crate::protocols::depiction;
+use crate::stage::card_size::{CardSize, Samples, Widths};
+use crate::stage::fit::{Brevity, Fitter, GAP, PADDING_X, head_width, line_width};
+use crate::stage::node::Face;
+use crate::stage::rows::Ends;
+use crate::typesetting::ShortForms;
+use protocol::{NodeId, Role};
 
 /// A row has one line below its name, and two at its other end.
-pub(in crate::scene::stage) const LINES_MAX: usize = 3;
+pub(in crate::stage) const LINES_MAX: usize = 3;
 /// The least room for the slots.
 const TRACK: Widths = Widths { wide: 250.0, narrow: 118.0 };
 const NARROW_HEAD: f32 = 84.0;
@@ -41,7 +41,7 @@ pub(super) fn ends(view: &View<'_>, is_narrow: bool) -> Ends {
     }
 }
 
-pub(in crate::scene::stage) fn card_size(view: &View<'_>, role: Role) -> CardSize {
+pub(in crate::stage) fn card_size(view: &View<'_>, role: Role) -> CardSize {
     let [wide, narrow] = [(false, TRACK.wide), (true, TRACK.narrow)].map(|(is_narrow, track)| {
         let Ends { head, tail } = ends(view, is_narrow);
         head + track + tail

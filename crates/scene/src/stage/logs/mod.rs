@@ -17,13 +17,13 @@ use super::piece::Piece;
 use super::reports::{ReportedVote, reports};
 use super::rows::{Ends, Rows};
 use super::{Point, Recent, Rect};
-use crate::protocol::{Map, NodeId, NodeSet, Phase, Role};
-use crate::scene::protocols::{ChangeOfMembers, LogStyle, depiction};
-use crate::scene::tables::grid::slots::Cells;
-use crate::scene::typesetting::{Placer, ShortForms};
-use crate::scene::{View, node_slot, owner_slot};
-use crate::text::Label as _;
+use crate::protocols::{ChangeOfMembers, LogStyle, depiction};
+use crate::tables::grid::slots::Cells;
+use crate::typesetting::{Placer, ShortForms};
+use crate::{View, node_slot, owner_slot};
 use columns::{Density, SlotColumn};
+use protocol::{Map, NodeId, NodeSet, Phase, Role};
+use text::Label as _;
 
 pub(super) struct Logs<'a> {
     view: &'a View<'a>,
@@ -71,7 +71,7 @@ impl<'a> Logs<'a> {
     /// Returns the line with a node's state machine, if the commands operate on one.
     fn state_machine(&self, node: NodeId) -> Option<Line> {
         let cluster = self.view.setup().cluster();
-        let state_in = |world: &crate::sim::World| cluster.application_state(world.node(node).executed()?);
+        let state_in = |world: &sim::World| cluster.application_state(world.node(node).executed()?);
         let state = state_in(self.view.world).filter(|state| !state.is_empty() && !self.view.is_secret)?;
         let is_changed = self.view.before.is_some_and(|before| state_in(before).as_ref() != Some(&state));
         Some(Line { is_changed, ..Line::plain(String::new(), state) })

@@ -3,10 +3,10 @@
 use super::Logs;
 use super::cells::{Ground, Held};
 use super::columns::{SlotColumn, TAG_GAP};
-use crate::protocol::{Map, NodeId};
-use crate::scene::stage::fit::GAP;
-use crate::scene::stage::piece::{Cue, Piece, PieceKind, Tint};
-use crate::scene::{Effect, NodeLayout, Point, Rect};
+use crate::stage::fit::GAP;
+use crate::stage::piece::{Cue, Piece, PieceKind, Tint};
+use crate::{Effect, NodeLayout, Point, Rect};
+use protocol::{Map, NodeId};
 
 const DISC: f32 = 26.0;
 const MARGIN: f32 = 2.5;

@@ -1,10 +1,10 @@
 //! The pieces and ribbons of an exported stage.
 
 use super::Pen;
-use crate::scene::drawing::{Anchor, Ink, Shape};
-use crate::scene::stage::arrange::sin_cos;
-use crate::scene::stage::piece::STAR_WIDTH;
-use crate::scene::{Cue, Piece, PieceKind, Point, Rect, Ribbon, Tint};
+use crate::drawing::{Anchor, Ink, Shape};
+use crate::stage::arrange::sin_cos;
+use crate::stage::piece::STAR_WIDTH;
+use crate::{Cue, Piece, PieceKind, Point, Rect, Ribbon, Tint};
 
 /// The distance between the lines that hatch closed ballots, and half the width of a ribbon, at unit 1.
 const HATCHING: f32 = 8.0;

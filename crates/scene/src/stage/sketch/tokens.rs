@@ -1,11 +1,11 @@
 //! The arrows and tokens of an exported stage.
 
 use super::Pen;
-use crate::scene::drawing::{Anchor, Ink, Shape};
-use crate::scene::stage::emphasis::Prominence;
-use crate::scene::stage::label::{GAP, LabelRow, ROW_HEIGHT};
-use crate::scene::typesetting::{Font, count};
-use crate::scene::{Point, Rect, Token, TokenState};
+use crate::drawing::{Anchor, Ink, Shape};
+use crate::stage::emphasis::Prominence;
+use crate::stage::label::{GAP, LabelRow, ROW_HEIGHT};
+use crate::typesetting::{Font, count};
+use crate::{Point, Rect, Token, TokenState};
 
 impl Pen {
     pub(super) fn arrow(&mut self, token: &Token) {

@@ -1,9 +1,9 @@
 //! Explains a ballot's value by applying the safety argument of Paxos to that ballot.
 
 use super::records::Record;
-use crate::protocol::{NodeId, NodeSet, Proposal};
-use crate::scene::View;
-use crate::text::{Arg, say};
+use crate::View;
+use protocol::{NodeId, NodeSet, Proposal};
+use text::{Arg, say};
 
 pub(super) struct Argument<'a> {
     record: &'a Record,

@@ -3,11 +3,11 @@
 use super::argument::Argument;
 use super::records::{Record, records};
 use super::{CellState, Emphasis, Grid, GridCell, GridKind, GridRow, GridWindow, pill, step_that_made};
-use crate::protocol::{NodeId, Numbering, Premise, Quorums};
-use crate::scene::{View, changed_rules, owner_slot};
-use crate::sim::{History, World};
-use crate::text::Label as _;
-use crate::text::say;
+use crate::{View, changed_rules, owner_slot};
+use protocol::{NodeId, Numbering, Premise, Quorums};
+use sim::{History, World};
+use text::Label as _;
+use text::say;
 
 const BALLOTS_SHOWN: usize = 5;
 

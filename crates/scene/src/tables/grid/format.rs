@@ -2,12 +2,12 @@
 
 use super::one_line::SLOTS_WANTED;
 use super::{CellState, Grid, GridCell, GridKind, GridWindow, grid, terms};
-use crate::scene::protocols::depiction;
-use crate::scene::typesetting::{Font, count, distinct_abbreviation};
-use crate::scene::{Size, ValuePill, View};
-use crate::sim::{History, World};
-use crate::text::Label as _;
-use crate::text::say;
+use crate::protocols::depiction;
+use crate::typesetting::{Font, count, distinct_abbreviation};
+use crate::{Size, ValuePill, View};
+use sim::{History, World};
+use text::say;
+use text::{Label as _, Vocabulary};
 
 /// A log with more slots has one line in each cell.
 const TWO_LINE_SLOTS_MAX: usize = 4;
@@ -31,7 +31,7 @@ const MARGINS: Size = Size { width: 1.0, height: 0.5 };
 
 /// How a table's cells are set.
 #[derive(Clone, Copy, Debug, PartialEq)]
-pub(crate) enum CellForm {
+pub enum CellForm {
     Full,
     /// A log's cells show their notes, and its columns only their numbers.
     OneLine,
@@ -41,7 +41,7 @@ pub(crate) enum CellForm {
 
 /// A way to set a table that holds all its rows.
 #[derive(Clone, Copy, Debug, PartialEq)]
-pub(crate) struct GridFormat {
+pub struct GridFormat {
     /// The number of slots or ballots.
     pub length: usize,
     /// The table's font size.
@@ -57,7 +57,7 @@ pub(crate) struct GridFormat {
 }
 
 /// Returns the number of slots that a slide's log grid shows in this state.
-pub(crate) fn slots_used(world: &World) -> usize {
+pub fn slots_used(world: &World) -> usize {
     let Some(first) = world.setup().first_slot() else { return 0 };
     let nodes = || world.setup().nodes();
     let last = nodes().map(|node| world.node(node).last_slot()).max().unwrap_or(0);
@@ -104,7 +104,7 @@ impl Grid {
         let ballot = if self.is_by_term { 0.0 } else { Font::EM.width("0") };
         let width = |cell: &GridCell| {
             // A no-op is recognizable by its grey colour. Room for it would hide other slots of a takeover.
-            let command = cell.value.as_ref().filter(|pill| pill.text != crate::protocol::ladder::NO_OP)?;
+            let command = cell.value.as_ref().filter(|pill| pill.text != protocol::ladder::NO_OP)?;
             Some(Font::EM_BOLD.width(&command.text) + Font::EM.width(&cell.note).max(ballot) + FRAME)
         };
         self.rows.iter().flat_map(|row| &row.cells).filter_map(width).fold(0.0, f32::max)
@@ -233,6 +233,7 @@ impl GridFormat {
     }
 
     /// Returns a format of one-line cells with room for a no-op and its ballot, at the size of the slide's text.
+    #[must_use]
     pub fn roomy(self) -> Self {
         let extra = self.scale * count(self.length) * (NO_OP_SLOT_WIDTH - self.columns[1]);
         let size = Size { width: self.size.width + extra, ..self.size };
@@ -240,11 +241,13 @@ impl GridFormat {
     }
 
     /// Returns the format at the size of the slide's text.
+    #[must_use]
     pub fn enlarged(self) -> Self {
         self.scaled(1.0)
     }
 
     /// Returns the format at the largest size that fits into this room, and no smaller than it is.
+    #[must_use]
     pub fn filling(self, room: Size) -> Self {
         /// The size is an estimate, and its error grows with the scale.
         const SHARE: f32 = 0.94;

@@ -4,9 +4,9 @@
 //! itself needs no message.
 
 use super::records::Record;
-use crate::protocol::{Ballot, Content, MessageKind, NodeId, Observation, Proposal};
-use crate::scene::protocols::{Achievement, achievements};
-use crate::sim::{History, Packet, Step};
+use crate::protocols::{Achievement, achievements};
+use protocol::{Ballot, Content, MessageKind, NodeId, Observation, Proposal};
+use sim::{History, Packet, Step};
 
 /// Returns the ballots up to the cursor, in order of first appearance.
 pub(super) fn records(history: &History, slot: u32) -> Vec<Record> {

@@ -5,18 +5,18 @@ mod ballots;
 pub(crate) mod format;
 pub(crate) mod instance;
 pub(crate) mod one_line;
-pub(in crate::scene) mod records;
+pub(crate) mod records;
 pub(crate) mod proof;
 pub(crate) mod sketch;
-pub(in crate::scene) mod slots;
+pub(crate) mod slots;
 mod takeover;
 pub(crate) mod terms;
 mod window;
 
-use crate::protocol::{Numbering, Setup, Value};
-use crate::scene::{Dots, ValuePill, View, value_slot};
-use crate::sim::History;
-use crate::text::say;
+use crate::{Dots, ValuePill, View, value_slot};
+use protocol::{Numbering, Setup, Value};
+use sim::History;
+use text::say;
 
 /// The kind of table that a protocol has.
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
@@ -52,7 +52,7 @@ pub struct GridWindow {
     /// Whether a log grid omits the empty slot after the last used one.
     pub is_tight: bool,
     /// Whether each cell of a log grid has a single line.
-    pub(crate) is_one_line: bool,
+    pub is_one_line: bool,
     /// The slot whose ballot table takes the place of the log grid.
     pub slot: Option<u32>,
 }
@@ -73,11 +73,11 @@ pub struct Grid {
     /// The start of the next page, if there is one.
     pub later: Option<usize>,
     /// Whether the entries have the colour of their term, and not of their command.
-    pub(crate) is_by_term: bool,
+    pub is_by_term: bool,
     /// The slots of a log grid's columns, if each can be opened as an instance of Paxos.
-    pub(crate) instances: Vec<u32>,
+    pub instances: Vec<u32>,
     /// Whether the cells show their notes instead of their lines.
-    pub(crate) is_one_line: bool,
+    pub is_one_line: bool,
 }
 
 /// A node's log, the chosen commands, or a ballot.
@@ -96,7 +96,7 @@ pub struct GridRow {
     /// The cells, from left to right.
     pub cells: Vec<GridCell>,
     /// During a leader change, whether the candidate has counted this server's promise.
-    pub(crate) is_counted: Option<bool>,
+    pub is_counted: Option<bool>,
 }
 
 /// A table cell. Its text conveys everything that its colour does.
@@ -109,7 +109,7 @@ pub struct GridCell {
     /// Short lines below the value: the state, the ballot and the cell's role in an argument.
     pub lines: Vec<String>,
     /// What is left of the lines where a cell has only one: a vote's ballot, or a short word.
-    pub(crate) note: String,
+    pub note: String,
     /// The votes so far.
     pub votes: Option<Dots>,
     /// The step that filled the cell.
@@ -142,6 +142,10 @@ pub enum CellState {
     Executed,
     /// A quorum accepted the entry.
     Chosen,
+}
+
+text::labels! {
+    CellState => "cell-{}",
 }
 
 impl CellState {
@@ -204,6 +208,6 @@ fn pill(view: &View<'_>, value: &Value) -> ValuePill {
 
 /// Returns a step that made `holds` true, given that it is true at the cursor. This is the first such step unless a
 /// crash undid it in between.
-fn step_that_made(history: &History, holds: impl Fn(&crate::sim::World) -> bool) -> usize {
+fn step_that_made(history: &History, holds: impl Fn(&sim::World) -> bool) -> usize {
     history.line()[..history.position()].partition_point(|&id| !holds(&history.moment(id).world))
 }

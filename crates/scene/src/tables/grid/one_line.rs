@@ -1,10 +1,10 @@
 //! The log grid beside the stage. Each cell is one line, so that a log's start stays in view as it grows.
 
 use super::{CellState, Emphasis, Grid, GridCell, GridKind, GridWindow, grid, terms};
-use crate::scene::View;
-use crate::scene::typesetting::Font;
-use crate::sim::History;
-use crate::text::say;
+use crate::View;
+use crate::typesetting::Font;
+use sim::History;
+use text::say;
 
 pub(super) const SLOTS_WANTED: usize = 8;
 /// The width of all slots together, the least width of one, and what a cell adds to its text. In em, as in `grid.css`.
@@ -13,7 +13,7 @@ const SLOT_WIDTH_MIN: f32 = 2.2;
 const CELL_PADDING: f32 = 1.0;
 
 /// The notes of cells without an entry.
-pub(in crate::scene) const DISCARDED: &str = "×";
+pub(crate) const DISCARDED: &str = "×";
 pub(super) const NO_VOTE: &str = "–";
 
 /// Like [`grid`], for the panel beside the stage.

@@ -8,14 +8,14 @@ use super::ballots::{ballot_table, quorums};
 use super::instance::most_contested_slot;
 use super::records::{Record, records};
 use super::{CellState, Emphasis, Grid, GridWindow, step_that_made};
-use crate::protocol::{Ballot, NodeId, NodeSet, Observation, Premise, Value};
-use crate::scene::panels::departures::is_within_model;
-use crate::scene::protocols::depiction;
-use crate::scene::{LineMark, SheetLine, View};
-use crate::sim::History;
-use crate::text::{Arg, say};
+use crate::panels::departures::is_within_model;
+use crate::protocols::depiction;
+use crate::{LineMark, SheetLine, View};
+use protocol::{Ballot, NodeId, NodeSet, Observation, Premise, Value};
+use sim::History;
 use std::cmp::Ordering;
 use strum::VariantArray as _;
+use text::{Arg, say};
 
 /// The ballots that fit a slide.
 const ROWS_MAX: usize = 5;
@@ -317,7 +317,7 @@ impl Prover<'_> {
 
 impl ProofStep {
     /// A step that marks nothing yet, for the slide before these.
-    pub(crate) fn before(steps: &[ProofStep]) -> Self {
+    pub fn before(steps: &[ProofStep]) -> Self {
         ProofStep { slot: steps.first().and_then(|first| first.slot), ..ProofStep::default() }
     }
 

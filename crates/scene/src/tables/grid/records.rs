@@ -1,11 +1,11 @@
 //! The history of each ballot in one instance of Paxos: a single-decree run, or one slot of a log.
 
-use crate::protocol::{Ballot, Bug, Map, MessageKind, NodeId, NodeSet, Observation, Proposal, Value};
-use crate::sim::{History, Packet, World};
+use protocol::{Ballot, Bug, Map, MessageKind, NodeId, NodeSet, Observation, Proposal, Value};
+use sim::{History, Packet, World};
 
 /// One ballot. A ballot that was wrongly used for two values has two records.
 #[derive(Clone)]
-pub(in crate::scene) struct Record {
+pub(crate) struct Record {
     /// The record's index in order of first appearance.
     pub id: usize,
     pub ballot: Ballot,
@@ -54,7 +54,7 @@ impl Record {
 }
 
 /// Returns the ballots up to the cursor, lowest first.
-pub(in crate::scene) fn records(history: &History, slot: Option<u32>) -> Vec<Record> {
+pub(crate) fn records(history: &History, slot: Option<u32>) -> Vec<Record> {
     let mut records =
         slot.map_or_else(|| single_decree(history), |slot| super::instance::records(history, slot));
     records.sort_by_cached_key(|record| history.world().setup().numbering().canonical(record.ballot));

@@ -1,9 +1,9 @@
 //! Converts a grid to a drawing for export.
 
 use super::{Emphasis, Grid, GridCell};
-use crate::scene::typesetting::{Font, count};
-use crate::scene::{Anchor, Drawing, Ink, Part, Point, Rect, Shape, Size};
-use crate::text::say;
+use crate::typesetting::{Font, count};
+use crate::{Anchor, Drawing, Ink, Part, Point, Rect, Shape, Size};
+use text::say;
 
 const LINE: f32 = 16.0;
 const GAP: f32 = 8.0;

@@ -3,14 +3,14 @@
 use super::one_line::DISCARDED;
 use super::takeover::Takeover;
 use super::{CellState, Emphasis, Grid, GridCell, GridKind, GridRow, GridWindow, step_that_made};
-use crate::check::first_violation;
-use crate::protocol::log_entry::{Entry, Status};
-use crate::protocol::{Ballot, NodeId, Role, Value};
-use crate::scene::protocols::{ChangeOfMembers, LogStyle, depiction};
-use crate::scene::{Dots, ValuePill, View, bank_slot, has_instances, value_slot};
-use crate::sim::{History, World};
-use crate::text::Label as _;
-use crate::text::say;
+use crate::protocols::{ChangeOfMembers, LogStyle, depiction};
+use crate::{Dots, ValuePill, View, bank_slot, has_instances, value_slot};
+use check::first_violation;
+use protocol::log_entry::{Entry, Status};
+use protocol::{Ballot, NodeId, Role, Value};
+use sim::{History, World};
+use text::say;
+use text::{Label as _, Vocabulary};
 
 const SLOTS_SHOWN: usize = 4;
 
@@ -97,7 +97,7 @@ pub(super) fn log_grid(
 }
 
 /// Returns the slot that the last step concerned.
-pub(in crate::scene) fn active_slot(view: &View<'_>) -> Option<u32> {
+pub(crate) fn active_slot(view: &View<'_>) -> Option<u32> {
     let step = view.step?;
     let of_message = step.consumed.iter().chain(&step.sent).find_map(|packet| packet.message.slot());
     let executed = || {
@@ -111,7 +111,7 @@ fn entry(world: &World, node: NodeId, slot: u32) -> Option<Entry> {
     world.node(node).log_entry(world.setup(), node, slot)
 }
 
-pub(in crate::scene) struct Cells<'a> {
+pub(crate) struct Cells<'a> {
     pub history: &'a History,
     pub view: &'a View<'a>,
 }

@@ -3,13 +3,13 @@
 use super::one_line::NO_VOTE;
 use super::slots::Cells;
 use super::{CellState, Emphasis, GridCell, GridRow};
-use crate::protocol::ladder::{NO_OP, Server};
-use crate::protocol::{Ballot, Content, Map, MessageKind, NodeId, Proposal, Value};
-use crate::scene::View;
-use crate::sim::{History, Moment, Packet, World};
-use crate::text::Label as _;
-use crate::text::say;
+use crate::View;
+use protocol::ladder::{NO_OP, Server};
+use protocol::{Ballot, Content, Map, MessageKind, NodeId, Proposal, Value};
+use sim::{History, Moment, Packet, World};
 use std::rc::Rc;
+use text::Label as _;
+use text::say;
 
 /// The number of steps searched for the start of a ballot.
 const STEPS_MAX: usize = 500;
@@ -180,7 +180,7 @@ impl Takeover {
         let notation = view.notation();
         let node = ("node", notation.node(self.ballot.proposer).into());
         let Some(plan) = &self.plan else {
-            let have = self.reports.keys().copied().collect::<crate::protocol::NodeSet>().len();
+            let have = self.reports.keys().copied().collect::<protocol::NodeSet>().len();
             let need = view.setup().quorums().map_or(0, |quorums| quorums.promise);
             let args = [
                 node,

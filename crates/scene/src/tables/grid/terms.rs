@@ -2,10 +2,10 @@
 
 use super::one_line::SLOTS_WANTED;
 use super::{CellState, Emphasis, Grid, GridCell, GridWindow, slots};
-use crate::protocol::{Map, NodeId, Phase, Role, Set, Setup};
-use crate::scene::protocols::{LogStyle, depiction};
-use crate::scene::{ValuePill, View, value_slot};
-use crate::sim::History;
+use crate::protocols::{LogStyle, depiction};
+use crate::{ValuePill, View, value_slot};
+use protocol::{Map, NodeId, Phase, Role, Set, Setup};
+use sim::History;
 
 /// Figure 7 of the Raft paper has 12 entries.
 pub(super) const INDICES_MAX: usize = 12;

@@ -1,14 +1,14 @@
 //! A reconfiguration in the log grid: the leader's window, and the cells of servers that do not vote on a slot.
 
 use super::{CellState, GridCell, GridRow};
-use crate::protocol::NodeId;
-use crate::scene::View;
-use crate::scene::protocols::ChangeOfMembers;
-use crate::text::say;
+use crate::View;
+use crate::protocols::ChangeOfMembers;
+use protocol::NodeId;
+use text::say;
 
 impl ChangeOfMembers {
     /// Whether a server is known to be no member in a slot.
-    pub(in crate::scene) fn excludes(&self, view: &View<'_>, node: NodeId, slot: u32) -> bool {
+    pub(crate) fn excludes(&self, view: &View<'_>, node: NodeId, slot: u32) -> bool {
         // A change that is still to come may alter the members of any slot beyond the window.
         let is_known = self.first_new_slot.is_some() || Some(slot) <= self.last_known_slot();
         is_known && view.world.quorums_in(slot).is_some_and(|quorums| !quorums.voters.contains(node))

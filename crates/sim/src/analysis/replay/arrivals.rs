@@ -4,14 +4,14 @@
 //! the replay has taken that step, if need be in the continuation.
 
 use super::{Change, Changes, Order, Replayer};
-use crate::protocol::NodeId;
-use crate::sim::{Event, History, MsgId, Packet, Step};
+use crate::{Event, History, MsgId, Packet, Step};
+use protocol::NodeId;
 use std::mem::discriminant;
 use std::rc::Rc;
 
 /// The arrival that a [`Change::Move`] or a [`Change::Duplicate`] asks for.
 #[derive(Clone, Debug)]
-pub(crate) struct Arrival {
+pub struct Arrival {
     pub change: Rc<Change>,
     pub original: MsgId,
     /// The number of original steps before it.
@@ -59,7 +59,7 @@ impl Changes {
 
 impl History {
     /// Returns a message that was in flight before the cursor, and the position of its delivery or drop.
-    pub(crate) fn journey(&self, id: MsgId) -> Option<(&Packet, Option<usize>)> {
+    pub fn journey(&self, id: MsgId) -> Option<(&Packet, Option<usize>)> {
         if let Some(packet) = self.world().packet(id) {
             return Some((packet, None));
         }
@@ -71,7 +71,7 @@ impl History {
     }
 
     /// The positions of a node's own steps.
-    pub(crate) fn steps_at(&self, node: NodeId) -> impl DoubleEndedIterator<Item = usize> {
+    pub fn steps_at(&self, node: NodeId) -> impl DoubleEndedIterator<Item = usize> {
         self.steps().filter(move |(_, step)| step.place() == Some(node)).map(|(position, _)| position)
     }
 }

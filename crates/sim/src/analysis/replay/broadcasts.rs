@@ -2,8 +2,8 @@
 //! everyone, or a node heard from everyone.
 
 use super::Replayer;
-use crate::protocol::{Map, NodeId, Set, Timer};
-use crate::sim::{Event, History, Packet, RoundId};
+use crate::{Event, History, Packet, RoundId};
+use protocol::{Map, NodeId, Set, Timer};
 use std::rc::Rc;
 
 /// A broadcast, or those of its replies that go to one node.
@@ -16,7 +16,7 @@ pub(super) fn batch_of(history: &History, packet: &Packet) -> Batch {
 
 /// The batches in which new nodes take part.
 #[derive(Clone, Copy, PartialEq)]
-pub(crate) enum NewNodes {
+pub enum NewNodes {
     GetWhatAllGot,
     MissNothing,
 }

@@ -1,12 +1,12 @@
 //! The changes under which a run can be replayed, and their form in a link.
 
 use super::Retiming;
-use crate::protocol::{NodeId, Numbering, Setup};
-use crate::sim::{Event, History, MsgId};
+use crate::{Event, History, MsgId};
+use protocol::{NodeId, Numbering, Setup};
 use std::fmt;
 
 /// The key of the setting that stands for the number of acceptors or servers, in any protocol.
-pub(crate) const SIZE: &str = "size";
+pub const SIZE: &str = "size";
 
 const SAME_BALLOT: &str = "same-ballot";
 
@@ -87,7 +87,7 @@ impl Change {
     }
 
     /// Whether this change concerns the same thing as an earlier one, and so takes its place.
-    pub(crate) fn replaces(&self, earlier: &Change) -> bool {
+    pub fn replaces(&self, earlier: &Change) -> bool {
         use Change::{Crash, Duplicate, Isolate, Lose, Move, MoveRound, Reboot, Settings, Timing, Wipe};
         match (self, earlier) {
             (MoveRound(messages, _), MoveRound(moved, _)) => moved.iter().any(|id| messages.contains(id)),
@@ -109,7 +109,7 @@ impl Change {
     }
 
     /// Returns the change that sets these settings back to a cluster's, or `None` for a fault.
-    pub(crate) fn reverted(&self, original: &Setup) -> Option<Change> {
+    pub fn reverted(&self, original: &Setup) -> Option<Change> {
         let Change::Settings(settings) = self else { return None };
         let value = |key: &str| match key {
             SIZE => Some(original.with_role(original.replicated_role()).count().to_string()),
@@ -227,13 +227,13 @@ impl Changes {
 
     /// Removes a change. The quorums that were chosen for a size go with it.
     #[must_use]
-    pub(crate) fn without(&self, change: &Change) -> Changes {
+    pub fn without(&self, change: &Change) -> Changes {
         Changes(self.iter().filter(|other| !change.replaces(other)).cloned().collect())
     }
 
     /// Removes a change, and no other.
     #[must_use]
-    pub(crate) fn except(&self, change: &Change) -> Changes {
+    pub fn except(&self, change: &Change) -> Changes {
         Changes(self.iter().filter(|other| *other != change).cloned().collect())
     }
 
@@ -242,11 +242,11 @@ impl Changes {
             .flat_map(|change| if let Change::Settings(settings) = change { &settings[..] } else { &[] })
     }
 
-    pub(crate) fn has(&self, change: &Change) -> bool {
+    pub fn has(&self, change: &Change) -> bool {
         self.0.contains(change)
     }
 
-    pub(crate) fn alter_cluster(&self) -> bool {
+    pub fn alter_cluster(&self) -> bool {
         self.settings().next().is_some() || self.has(&Change::SameBallot)
     }
 
@@ -261,13 +261,13 @@ impl Changes {
         self.iter().any(|change| matches!(*change, Change::Move(moved, _) if moved == id))
     }
 
-    pub(crate) fn loses(&self, id: MsgId) -> bool {
+    pub fn loses(&self, id: MsgId) -> bool {
         !self.moves(id)
             && self.iter().any(|change| matches!(change, Change::Lose(messages) if messages.contains(&id)))
     }
 
     /// Returns the cluster for the replay of a run, or `None` if a change does not apply to that run.
-    pub(crate) fn cluster(&self, run: &History) -> Option<Setup> {
+    pub fn cluster(&self, run: &History) -> Option<Setup> {
         let mut setup = Setup::clone(run.world().setup());
         for (key, value) in self.settings() {
             if key == SIZE {

@@ -1,10 +1,10 @@
 //! Replays the timed part of a run. The user's moves keep their times, and the clock decides everything else anew.
 
 use super::{Fate, Replayer};
-use crate::protocol::Role;
-use crate::sim::{
+use crate::{
     ClockEvent, Event, IN_FLIGHT_MAX, NotEnabled, Step, TIMED_STEPS_MAX, Time, Victim, Waiting, World,
 };
+use protocol::Role;
 
 impl Replayer<'_> {
     /// Takes a step that the original run took with time on.

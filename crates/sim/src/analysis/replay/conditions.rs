@@ -4,8 +4,8 @@
 //! sent, and not to a step. The same holds for the messages that the user dropped or held in the original.
 
 use super::{Change, Changes, Replayer};
-use crate::protocol::{Map, NodeId, NodeSet};
-use crate::sim::{Event, History, MsgId, Packet, Step};
+use crate::{Event, History, MsgId, Packet, Step};
+use protocol::{Map, NodeId, NodeSet};
 use std::mem::discriminant;
 use std::rc::Rc;
 

@@ -3,8 +3,8 @@
 //! A counterpart travels between nodes of the same names. Its content may differ, which is the point of a replay: an
 //! accept may carry another value, and a rejection may stand for a promise.
 
-use crate::protocol::{Ballot, Map, MessageKind, NodeId, Setup};
-use crate::sim::{MsgId, Packet, World};
+use crate::{MsgId, Packet, World};
+use protocol::{Ballot, Map, MessageKind, NodeId, Setup};
 use std::rc::Rc;
 
 #[derive(Clone)]
@@ -35,7 +35,7 @@ pub(super) fn has_same_purpose(a: &Packet, b: &Packet) -> bool {
 }
 
 /// Protocols have different names for their first phase.
-pub(crate) fn purpose(kind: MessageKind) -> MessageKind {
+pub fn purpose(kind: MessageKind) -> MessageKind {
     match kind {
         MessageKind::Check | MessageKind::CanCommit => MessageKind::Prepare,
         MessageKind::Found => MessageKind::Promise,

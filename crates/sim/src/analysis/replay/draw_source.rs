@@ -5,8 +5,8 @@
 //! content. A timer takes the duration of the one that its node set at the same time.
 
 use super::counterparts::{Counterparts, has_same_purpose};
-use crate::protocol::{MessageKind, NodeId, Set, Timer};
-use crate::sim::{BorrowedDraws, Draw, History, MsgId, Packet, Time, Timetable, Timing, World};
+use crate::{BorrowedDraws, Draw, History, MsgId, Packet, Time, Timetable, Timing, World};
+use protocol::{MessageKind, NodeId, Set, Timer};
 use std::collections::BTreeMap;
 use std::rc::Rc;
 

@@ -17,23 +17,23 @@ mod order;
 mod replayer;
 mod retiming;
 
-pub(crate) use arrivals::Arrival;
-pub(crate) use broadcasts::NewNodes;
-pub(crate) use change::SIZE;
+pub use arrivals::Arrival;
+pub use broadcasts::NewNodes;
+pub use change::SIZE;
 pub use change::{Change, Changes};
-pub(crate) use counterparts::purpose;
-pub(crate) use obstacle::Obstacle;
-pub(crate) use order::Order;
-pub(crate) use replayer::Replayer;
+pub use counterparts::purpose;
+pub use obstacle::Obstacle;
+pub use order::Order;
+pub use replayer::Replayer;
 pub use retiming::Retiming;
 
-use crate::protocol::{Map, NodeId, Set, Setup};
-use crate::sim::{History, MsgId, NotEnabled, Packet};
+use crate::{History, MsgId, NotEnabled, Packet};
+use protocol::{Map, NodeId, Set, Setup};
 use std::rc::Rc;
 
 /// What became of a step of the original run.
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
-pub(crate) enum Fate {
+pub enum Fate {
     Taken,
     /// The step became possible only after later ones.
     Delayed,
@@ -59,7 +59,7 @@ impl Fate {
 }
 
 #[derive(Clone, Copy, Debug)]
-pub(crate) struct ReplayedStep {
+pub struct ReplayedStep {
     /// The step's position in the original run.
     pub original: usize,
     /// The replay's position once the step has had its turn.
@@ -68,7 +68,7 @@ pub(crate) struct ReplayedStep {
 }
 
 #[derive(Clone, Debug)]
-pub(crate) struct Replay {
+pub struct Replay {
     /// The cursor is after the replayed steps. A continuation follows on the line.
     pub history: History,
     pub steps: Vec<ReplayedStep>,

@@ -4,8 +4,8 @@
 
 use super::Replayer;
 use super::counterparts::purpose;
-use crate::protocol::{Act, MessageKind, Setup};
-use crate::sim::{Event, Step};
+use crate::{Event, Step};
+use protocol::{Act, MessageKind, Setup};
 
 /// The kinds of message that play no part in the original protocol.
 pub(super) fn new_kinds(original: &Setup, replayed: &Setup) -> Vec<MessageKind> {

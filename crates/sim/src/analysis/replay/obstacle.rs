@@ -1,12 +1,12 @@
 //! Checks that a replay has played each of its changes, and says why not.
 
 use super::{Arrival, Change, Order, Replay};
-use crate::protocol::NodeId;
-use crate::sim::{History, MsgId};
+use crate::{History, MsgId};
+use protocol::NodeId;
 
 /// Why a replay cannot play a change. Nodes and positions are those of the original run.
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
-pub(crate) enum Obstacle {
+pub enum Obstacle {
     NeverSent,
     /// A cut link takes the message.
     CutOff,

@@ -1,10 +1,10 @@
 //! The order that a moved message asks for, such as "after the accept". A heading names it, and the replay must play it.
 
-use crate::sim::{Event, History, MsgId};
+use crate::{Event, History, MsgId};
 
 /// The place of moved messages among their receivers' steps. The numbers are positions in the original run.
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
-pub(crate) enum Order {
+pub enum Order {
     /// The messages overtake this step.
     Before(usize),
     /// The messages wait for this step.

@@ -6,11 +6,11 @@ use super::counterparts::Counterparts;
 use super::draw_source::DrawSource;
 use super::new_phases::new_kinds;
 use super::{Arrival, Change, Changes, Fate, NewNodes, Replay, ReplayedStep};
-use crate::protocol::{Act, Map, MessageKind, NodeSet, Set, Setup};
-use crate::sim::{
+use crate::{
     BorrowedDraws, ClockEvent, Event, History, NotEnabled, Packet, Step, Time, Timing, World, awaits_answer,
     translate_event,
 };
+use protocol::{Act, Map, MessageKind, NodeSet, Set, Setup};
 use std::rc::Rc;
 
 /// The maximum number of local steps that wait to become possible. Any number of requests may wait.
@@ -20,7 +20,7 @@ const HELD_UP_MAX: usize = 256;
 
 /// A replay that has had all steps of the original, and can be continued.
 #[derive(Clone)]
-pub(crate) struct Replayer<'a> {
+pub struct Replayer<'a> {
     pub(super) run: &'a History,
     pub(super) changes: Changes,
     pub(super) replay: Replay,

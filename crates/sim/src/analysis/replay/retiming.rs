@@ -1,7 +1,7 @@
 //! The changes to a timed run's settings that a class asks about.
 
-use crate::protocol::Map;
-use crate::sim::{ClockEvent, Event, History, RetryPolicy, Time, TimeRange, Timing};
+use crate::{ClockEvent, Event, History, RetryPolicy, Time, TimeRange, Timing};
+use protocol::Map;
 use std::rc::Rc;
 
 /// How much longer a message takes on a slow network.

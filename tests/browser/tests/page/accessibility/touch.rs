@@ -195,13 +195,13 @@ async fn every_command_has_a_button_on_a_phone() -> Result<()> {
         page.key("v").await?;
         page.wait_for(".diagram button[aria-label^='Why?']").await?;
         names.extend(control_names(page).await?);
-        let is_missing = |command: &&paxoscope::app::Command| {
+        let is_missing = |command: &&app::Command| {
             let button = BUTTON_LABELS.iter().find(|(id, _)| *id == command.id);
             let text = button.map_or_else(|| command.label(), |(_, text)| (*text).to_owned());
             !names.iter().any(|name| name.contains(&text))
         };
         let missing: Vec<&str> =
-            paxoscope::app::commands().iter().filter(is_missing).map(|command| command.id).collect();
+            app::commands().iter().filter(is_missing).map(|command| command.id).collect();
         ensure!(missing.is_empty(), "commands without a button: {missing:?}");
         tap(page, &page.by_role("button", "Toggle presentation mode").await?).await?;
         page.wait_for(".banner").await?;

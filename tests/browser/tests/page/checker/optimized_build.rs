@@ -6,13 +6,20 @@ use anyhow::{Context, Result, ensure};
 use paxoscope_site::{OptimizedBuild, Site};
 use std::path::PathBuf;
 
-/// Records whether each worker is started on the optimized module.
+/// Records the bindings on which each worker is started.
 const RECORD_STARTS: &str = "window.starts = [];
     const { prototype } = window.Worker, post = prototype.postMessage;
     prototype.postMessage = function (message) {
-        if (Array.isArray(message)) window.starts.push(message === window.optimizedModule ? 'optimized' : 'own');
+        if (Array.isArray(message)) window.starts.push(message[0].includes('?fast') ? 'optimized' : 'own');
         post.call(this, message);
     };";
+
+/// Returns the site with its index edited.
+fn edited(site: &Site, edit: impl Fn(&str) -> String) -> Site {
+    let index = site.files().find(|(name, _)| *name == "index.html").expect("a site has an index");
+    let text = edit(&String::from_utf8_lossy(index.1));
+    site.files().chain([(index.0, text.as_bytes())]).collect()
+}
 
 fn built_site() -> Result<Site> {
     let built = std::env::var_os("PAXOSCOPE_DIST").map(PathBuf::from).context("run with `cargo xtask ci`")?;
@@ -25,12 +32,14 @@ async fn visit_quick_page(
 ) -> Result<()> {
     let site = built_site()?;
     let folder = tempfile::tempdir()?;
-    let publish = |optimized| site.clone().with_optimized_build(optimized)?.write(folder.path());
+    let fast = edited(&site, |index| index.replace(".js\" data-module", ".js?fast\" data-module"));
+    let publish =
+        |optimized| site.clone().with_live_reload()?.with_optimized_build(optimized)?.write(folder.path());
     publish(OptimizedBuild::Pending)?;
     visit_folder(folder.path(), ENDLESS, async |page| {
         page.client.execute(RECORD_STARTS, Vec::new()).await?;
         page.key("k").await?;
-        act(page, &|| publish(OptimizedBuild::Ready(site.clone()))).await
+        act(page, &|| publish(OptimizedBuild::Ready(fast.clone()))).await
     })
     .await
 }
@@ -64,7 +73,9 @@ async fn idle_worker_is_replaced() -> Result<()> {
         page.click("button", "Check from the start").await?;
         wait_for_verdict(page, "Stopped at the step limit").await?;
         finish_build()?;
-        page.wait_until("window.optimizedModule !== undefined").await?;
+        page.wait_until("performance.getEntriesByType('resource').some(it => it.name.includes('?fast'))")
+            .await?;
+        page.settle().await?;
         page.click("button", "Check from the start").await?;
         page.wait_until("window.starts.join() === 'own,optimized'").await?;
         wait_for_verdict(page, "Stopped at the step limit").await
@@ -73,24 +84,17 @@ async fn idle_worker_is_replaced() -> Result<()> {
 }
 
 #[tokio::test]
-async fn starter_page_reloads_only_for_the_lab() -> Result<()> {
-    /// Counts the page's requests for the current build's name. A reload removes the counter.
-    const COUNT_POLLS: &str = "window.polls = 0;
-        const { fetch } = window;
-        window.fetch = (address) => {
-            if (address === 'build.txt') window.polls += 1;
-            return fetch(address);
-        };";
-    let site = built_site()?;
+async fn page_opens_before_its_worker_is_built() -> Result<()> {
+    let site = built_site()?.with_live_reload()?;
+    let without_worker = edited(&site, |index| index.replace("<meta name=\"worker\"", "<meta name=\"none\""));
     let folder = tempfile::tempdir()?;
-    site.clone().into_starter()?.write(folder.path())?;
-    visit_folder(folder.path(), ENDLESS, async |page| {
-        site.clone().with_optimized_build(OptimizedBuild::Pending)?.write(folder.path())?;
-        page.client.execute(COUNT_POLLS, Vec::new()).await?;
-        page.wait_until("window.polls >= 3").await?;
-        // The tested module has the lab, so this stands in for the starter's notice.
-        page.client.execute("document.body.classList.add('awaits-lab')", Vec::new()).await?;
-        page.wait_until("window.polls === undefined && document.querySelector('.card')").await
+    without_worker.with_optimized_build(OptimizedBuild::Pending)?.write(folder.path())?;
+    visit_folder(folder.path(), "#/sandbox", async |page| {
+        page.evaluate("void (window.isSamePage = true, location.hash = '#/lab/promise')").await?;
+        page.wait_until("document.querySelector('.downloading').textContent.includes('still being built')")
+            .await?;
+        site.with_optimized_build(OptimizedBuild::Pending)?.write(folder.path())?;
+        page.wait_until("window.isSamePage && document.querySelector('source-editor')").await
     })
     .await
 }

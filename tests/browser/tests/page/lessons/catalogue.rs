@@ -3,7 +3,7 @@
 use std::collections::BTreeSet;
 
 use anyhow::{Context, Result, ensure};
-use paxoscope::app::{AppState, Navigation, Page, Playback, Progress, Quiz, Request, Route, Simulation};
+use app::{AppState, Navigation, Page, Playback, Progress, Quiz, Request, Route, Simulation};
 use paxoscope::lesson::{Catalogue, decks};
 
 use crate::support::{Visit, sweep, visit};

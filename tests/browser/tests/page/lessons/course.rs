@@ -93,7 +93,7 @@ async fn task_is_solved_across_a_reload() -> Result<()> {
 async fn final_test_is_marked_and_links_to_lessons() -> Result<()> {
     first_visit("#/learn/test/1", async |page| {
         page.wait_for(".exam fieldset").await?;
-        let right = paxoscope::app::exam(1)[0].correct + 1;
+        let right = app::exam(1)[0].correct + 1;
         press(page, &format!(".exam li:first-child label:nth-of-type({right})")).await?;
         page.click("button", "Finish the test").await?;
         wait_for_text(page, ".hand-in-warning", "12 problems have no answer").await?;

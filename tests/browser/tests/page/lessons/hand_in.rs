@@ -2,8 +2,8 @@
 
 use crate::support::PHONE;
 use anyhow::{Context, Result, ensure};
-use paxoscope::app::exam;
-use paxoscope::app::homework::{AnswerKey, HandIn, Student};
+use app::exam;
+use app::homework::{AnswerKey, HandIn, Student};
 use paxoscope::lesson::Syllabus;
 use paxoscope_browser::{PageServer, Session};
 use paxoscope_site::Site;

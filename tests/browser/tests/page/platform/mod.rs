@@ -1,6 +1,7 @@
 //! Loading, addresses, offline use and robustness.
 
 pub mod course_sites;
+mod downloads;
 pub mod loading;
 pub mod mistakes;
 pub mod monkey;

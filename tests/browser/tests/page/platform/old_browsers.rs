@@ -1,7 +1,7 @@
 //! What `static/old-browsers.js` does in a browser that lacks a feature. The tests remove the feature before it runs.
 
 use anyhow::{Context, Result};
-use paxoscope::article::Edition;
+use app::article::Edition;
 use paxoscope_browser::{PageServer, Session};
 use paxoscope_site::Site;
 use std::fs;

@@ -1,7 +1,7 @@
 //! The reading edition, and what the page shows until its module has loaded.
 
 use anyhow::{Context, Result};
-use paxoscope::article::Edition;
+use app::article::Edition;
 use paxoscope::lesson::Syllabus;
 use paxoscope_browser::{PageServer, Session};
 use paxoscope_site::Site;
@@ -42,8 +42,9 @@ impl HeldSite {
         let folder = TempDir::new()?;
         site.write(folder.path())?;
         let file = |extension: &str| {
-            let found =
-                site.files().find(|(name, _)| name.starts_with("paxoscope-") && name.ends_with(extension));
+            let is_of_page =
+                |name: &str| name.starts_with("paxoscope-") && site.worker_files().all(|it| it != name);
+            let found = site.files().find(|(name, _)| is_of_page(name) && name.ends_with(extension));
             found.map(|(name, _)| folder.path().join(name)).context("the page lacks a file")
         };
         let (bindings, module) = (file(".js")?, file(".wasm")?);

@@ -1,7 +1,7 @@
 //! Sharing, exporting and restoring runs: links, QR codes, files, pictures and closed tabs.
 
 use anyhow::{Context, Result, ensure};
-use paxoscope::app::{self, AppState, Navigation, Playback, Progress, Request, Simulation, first_sandbox};
+use app::{self, AppState, Navigation, Playback, Progress, Request, Simulation, first_sandbox};
 use paxoscope::picture::{Form, Motif, Subject, Theme, Wanted, export};
 use paxoscope::scene::{Lanes, Stretch};
 use paxoscope::share::{

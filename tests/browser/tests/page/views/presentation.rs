@@ -1,8 +1,8 @@
 //! Presentation mode and the speaker's window.
 
 use anyhow::{Context, Result, ensure};
+use app::{AppState, Navigation, Page, Progress, Route};
 use fantoccini::wd::WindowHandle;
-use paxoscope::app::{AppState, Navigation, Page, Progress, Route};
 use paxoscope::lesson::Catalogue;
 use paxoscope_browser::{Session, Viewport};
 

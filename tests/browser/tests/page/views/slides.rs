@@ -1,7 +1,7 @@
 //! Presents the lessons on a small projector, and looks for text that is covered, cut off or small.
 
 use anyhow::{Context, Result, ensure};
-use paxoscope::app::lecture::READY_LECTURES;
+use app::lecture::READY_LECTURES;
 use paxoscope::lesson::Catalogue;
 use paxoscope_browser::Viewport;
 use serde_json::Value;

@@ -2,8 +2,8 @@
 #![doc(hidden)]
 
 use super::{TermTable, witness};
-use crate::check::VoteTable;
-use crate::protocol::raft::{Config, Term};
+use crate::VoteTable;
+use protocol::raft::{Config, Term};
 use std::collections::BTreeSet;
 
 /// The servers' logs, sorted.
@@ -98,19 +98,23 @@ fn assert_same_verdicts(servers: u8, last_term: Term, length: usize) {
     assert!(undecided.len() <= allowed, "{undecided:?}");
 }
 
-pub fn raft_verdicts_match_the_enumeration_in_ci() {
+#[test]
+fn raft_verdicts_match_the_enumeration_in_ci() {
     for (servers, last_term, length) in [(2, 3, 3), (3, 3, 3), (4, 3, 2), (5, 3, 2)] {
         assert_same_verdicts(servers, last_term, length);
     }
 }
 
-pub fn raft_verdicts_match_the_enumeration_of_larger_tables() {
+#[ignore = "slow; `cargo xtask test --full` runs it"]
+#[test]
+fn raft_verdicts_match_the_enumeration_of_larger_tables() {
     for (servers, last_term, length) in [(3, 4, 4), (5, 5, 2), (5, 3, 3), (7, 3, 2), (5, 4, 3)] {
         assert_same_verdicts(servers, last_term, length);
     }
 }
 
-pub fn safe_entries_are_those_of_all_later_leaders_in_ci() {
+#[test]
+fn safe_entries_are_those_of_all_later_leaders_in_ci() {
     for (servers, length) in [(3, 3), (5, 2)] {
         for logs in after_terms(vec![Vec::new(); servers], 1..=4, length) {
             let future = after_terms(logs.clone(), 5..=6, length);

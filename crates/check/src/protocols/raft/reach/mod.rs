@@ -2,8 +2,8 @@
 //!
 //! A leader appends no no-op, an `AppendEntries` call carries any number of entries, and later terms may have passed.
 
-#[cfg(feature = "cross-checks")]
-pub(crate) mod cross_checks;
+#[cfg(test)]
+mod cross_checks;
 mod obstacle;
 mod prefixes;
 mod problems;
@@ -16,12 +16,12 @@ mod tree;
 mod witness;
 
 pub(crate) use obstacle::Obstacle;
-pub(crate) use problems::raft_problems;
-pub(crate) use search::{Reign, TooHard};
-pub(crate) use table::TermTable;
-pub(crate) use witness::{leave_in_office, prefer_as_last_leader, witness};
+pub use problems::raft_problems;
+pub use search::{Reign, TooHard};
+pub use table::TermTable;
+pub use witness::{leave_in_office, prefer_as_last_leader, witness};
 
-use crate::protocol::raft::Term;
+use protocol::raft::Term;
 use search::{Repair, Search};
 use tree::Tree;
 

@@ -2,8 +2,8 @@
 
 use super::obstacle::Obstacle;
 use super::table::TermTable;
-use crate::protocol::raft::Term;
-use crate::sim::SeededRng;
+use protocol::raft::Term;
+use sim::SeededRng;
 
 /// A table that needs a longer search is too hard to solve by hand.
 const BUDGET: u32 = 200;
@@ -17,7 +17,7 @@ enum Answer {
 
 /// Generates four tables in random order. With five servers, an election is very rarely the obstacle, because later
 /// leaders can bring the voters their entries.
-pub(crate) fn raft_problems(seed: u32) -> Vec<TermTable> {
+pub fn raft_problems(seed: u32) -> Vec<TermTable> {
     let mut rng = SeededRng::for_exercise(seed.rotate_left(16) ^ 1);
     let mut kinds =
         [(3, Answer::Reachable), (5, Answer::Reachable), (3, Answer::NoElection), (5, Answer::LogsMismatch)];

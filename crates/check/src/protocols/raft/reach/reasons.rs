@@ -2,8 +2,8 @@
 
 use super::obstacle::Obstacle;
 use super::table::{TableError, TermTable};
-use crate::protocol::raft::Term;
-use crate::protocol::{Fact, Value, saturating_u32};
+use protocol::raft::Term;
+use protocol::{Fact, Value, saturating_u32};
 
 type Sentence = (&'static str, Vec<(&'static str, Fact)>);
 

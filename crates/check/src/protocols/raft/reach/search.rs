@@ -14,8 +14,8 @@
 
 use super::prefixes::{EMPTY_LOG, Prefix, Prefixes};
 use super::tree::{Span, Tree};
-use crate::protocol::raft::Term;
-use crate::protocol::{NodeId, NodeSet, saturating_u32};
+use protocol::raft::Term;
+use protocol::{NodeId, NodeSet, saturating_u32};
 use std::collections::{BTreeMap, BTreeSet, VecDeque};
 
 /// Most elections lead nowhere new, so this many count as one table of the budget.
@@ -23,11 +23,11 @@ const ELECTIONS_PER_TABLE: usize = 5;
 
 /// The search has used up its budget.
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
-pub(crate) struct TooHard;
+pub struct TooHard;
 
 /// One leader's term in a run.
 #[derive(Clone, Debug, PartialEq, Eq)]
-pub(crate) struct Reign {
+pub struct Reign {
     pub term: Term,
     pub leader: NodeId,
     /// The majority that elects it, including itself.

@@ -1,17 +1,17 @@
 //! A log of terms for each server, and its notation.
 
-use crate::check::typed_table::{EMPTY, Layout, LayoutError};
-use crate::protocol::raft::{Config, Term};
-use crate::protocol::{NodeId, NodeSet, Set};
+use crate::typed_table::{EMPTY, Layout, LayoutError};
+use protocol::raft::{Config, Term};
+use protocol::{NodeId, NodeSet, Set};
 use std::fmt;
 
 #[derive(Clone, Debug, PartialEq, Eq)]
-pub(crate) struct TermTable {
+pub struct TermTable {
     pub logs: Vec<Vec<Term>>,
 }
 
 #[derive(Clone, Debug, PartialEq, Eq)]
-pub(crate) enum TableError {
+pub enum TableError {
     /// This text is not a log.
     Log(String),
     TooLarge,

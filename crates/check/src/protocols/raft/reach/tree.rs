@@ -3,8 +3,8 @@
 use super::obstacle::Obstacle;
 use super::prefixes::{EMPTY_LOG, Prefix, Prefixes};
 use super::table::TermTable;
-use crate::protocol::raft::{EntryId, Term};
-use crate::protocol::{Map, NodeId, saturating_u32};
+use protocol::raft::{EntryId, Term};
+use protocol::{Map, NodeId, saturating_u32};
 
 const _: () = assert!(TermTable::SERVERS_MAX * TermTable::LENGTH_MAX < Prefixes::CAPACITY);
 

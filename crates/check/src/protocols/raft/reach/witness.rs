@@ -1,15 +1,15 @@
 //! Plays a plan on the simulator. Partitions keep each leader from the servers that it must not reach.
 
 use super::search::Reign;
-use crate::check::logs::player::Player;
-use crate::check::protocols::raft::server;
-use crate::protocol::raft::{Config, Term};
-use crate::protocol::store::command_name;
-use crate::protocol::{MessageKind, NodeId, NodeSet, Setup, Timer, Value};
-use crate::sim::{Event, History, World};
+use crate::logs::player::Player;
+use crate::protocols::raft::server;
+use protocol::raft::{Config, Term};
+use protocol::store::command_name;
+use protocol::{MessageKind, NodeId, NodeSet, Setup, Timer, Value};
+use sim::{Event, History, World};
 
 /// Returns the run, or `None` if a repair must stop within one of the cluster's batches.
-pub(crate) fn witness(config: &Config, plan: &[Reign]) -> Option<History> {
+pub fn witness(config: &Config, plan: &[Reign]) -> Option<History> {
     let mut player = Player::new(Setup::Raft(config.clone()))?;
     let mut commands = (0..).map(|number| Value::new(&command_name(number).as_str().to_lowercase()));
     for reign in plan {
@@ -28,7 +28,7 @@ pub(crate) fn witness(config: &Config, plan: &[Reign]) -> Option<History> {
 }
 
 /// Makes a server the plan's last leader if it ends with that leader's log. The two then only trade names.
-pub(crate) fn prefer_as_last_leader(plan: &mut [Reign], server: NodeId) {
+pub fn prefer_as_last_leader(plan: &mut [Reign], server: NodeId) {
     let Some(last) = plan.last() else { return };
     let twin = last.leader;
     if last.logs[twin.index()] != last.logs[server.index()] {
@@ -49,7 +49,7 @@ pub(crate) fn prefer_as_last_leader(plan: &mut [Reign], server: NodeId) {
 
 /// Continues a run so that exactly these servers lead, without changing a log. One that is not in office is elected in a
 /// new term, and so is a sole leader whose term has passed. The error is a server that cannot win that election.
-pub(crate) fn leave_in_office(run: History, config: &Config, leaders: NodeSet) -> Result<History, NodeId> {
+pub fn leave_in_office(run: History, config: &Config, leaders: NodeSet) -> Result<History, NodeId> {
     let mut player = Player::new(Setup::Raft(config.clone())).expect("Raft has quorums");
     player.history = run;
     let term = |world: &World, id| server(world.node(id)).map_or(0, |server| server.current_term);

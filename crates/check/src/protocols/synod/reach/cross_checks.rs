@@ -3,9 +3,9 @@
 
 use super::LastVote;
 use super::search::{Target, plan};
-use crate::check::witness;
-use crate::protocol::synod::Config;
-use crate::protocol::{Ballot, NodeId, Numbering, Value};
+use crate::witness;
+use protocol::synod::Config;
+use protocol::{Ballot, NodeId, Numbering, Value};
 use std::collections::BTreeSet;
 
 /// An acceptor's last ballot, its value and its promise. 0 means none.
@@ -57,7 +57,8 @@ fn all_reachable(
     tables
 }
 
-pub fn vote_search_agrees_with_unpruned_enumeration_in_ci() {
+#[test]
+fn vote_search_agrees_with_unpruned_enumeration_in_ci() {
     let majorities = [
         ([3, 2], 7, 3, false),
         ([4, 3], 5, 3, false),

@@ -1,19 +1,19 @@
 //! "Can this state happen?": whether single-decree Paxos can leave the acceptors with given last votes.
 
-#[cfg(feature = "cross-checks")]
-pub(crate) mod cross_checks;
+#[cfg(test)]
+mod cross_checks;
 mod obstacle;
 mod problems;
 pub(crate) mod parse;
 pub(crate) mod search;
 mod table;
-pub(crate) mod witness;
+pub mod witness;
 
 pub use obstacle::{Impossibility, Obstacle};
 pub use problems::problem_sheet;
 pub use table::{LastVote, ReachError, VoteTable};
 
-use crate::sim::History;
+use sim::History;
 
 /// Whether a [`VoteTable`] is reachable, with a witness or an obstacle.
 pub enum Reachability {

@@ -1,8 +1,8 @@
 //! Reads a table of last votes, as people type it or copy it from a spreadsheet or a paper.
 
 use super::table::{LastVote, ReachError, VoteTable};
-use crate::protocol::synod::Config;
-use crate::protocol::{Value, is_letter_or_digit};
+use protocol::synod::Config;
+use protocol::{Value, is_letter_or_digit};
 use std::str::FromStr;
 
 /// The ways to write that an acceptor has no vote.
@@ -29,7 +29,7 @@ const NO_VALUE: [&str; 13] = [
 ];
 
 /// Whether a cell has a ballot, and a word for "nothing" in place of its value.
-pub(crate) fn lacks_value(cell: &str) -> bool {
+pub fn lacks_value(cell: &str) -> bool {
     let Some((_, value)) = cell.split_once(':') else { return false };
     let word = value.trim_matches(['(', ')', '<', '>', '_', '*', '\\', '$']).to_lowercase();
     NO_VOTE.contains(&word.as_str()) || NO_VALUE.contains(&word.as_str())
@@ -52,7 +52,7 @@ impl FromStr for VoteTable {
 }
 
 impl VoteTable {
-    pub(crate) fn parse(text: &str) -> Result<(Self, Renumbering), ReachError> {
+    pub fn parse(text: &str) -> Result<(Self, Renumbering), ReachError> {
         let cells = cells(text)?;
         votes(&cells, cells.len()).map(|(votes, renumbered)| (VoteTable(votes), renumbered))
     }
@@ -104,7 +104,7 @@ pub(crate) fn votes(
 }
 
 /// Splits a table into cells. Spaces only separate, but two commas, semicolons, bars or tabs enclose an empty cell.
-pub(crate) fn cells(text: &str) -> Result<Vec<String>, ReachError> {
+pub fn cells(text: &str) -> Result<Vec<String>, ReachError> {
     let text = without_pairs(text.trim_matches([' ', '\n', '\r']));
     let text = text.split(':').map(|part| part.trim_matches(' ')).collect::<Vec<_>>().join(":");
     // A Markdown row has a bar at each end.

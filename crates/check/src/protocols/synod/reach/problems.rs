@@ -3,8 +3,8 @@
 use super::obstacle::Impossibility;
 use super::search::{Target, plan};
 use super::table::{LastVote, VoteTable};
-use crate::protocol::{Set, Value};
-use crate::sim::SeededRng;
+use protocol::{Set, Value};
+use sim::SeededRng;
 
 #[derive(Clone, Copy, PartialEq, Eq)]
 enum Kind {

@@ -15,15 +15,15 @@
 
 use super::obstacle::{Impossibility, Obstacle};
 use super::table::{LastVote, ReachError, VoteTable};
-use crate::protocol::saturating_u32;
-use crate::protocol::{Set, Value};
+use protocol::saturating_u32;
+use protocol::{Set, Value};
 use std::collections::{BTreeMap, VecDeque};
 
 type Votes = Vec<Option<LastVote>>;
 
 /// The state to reach, by acceptor.
 #[derive(Clone, Debug, PartialEq, Eq)]
-pub(crate) struct Target {
+pub struct Target {
     pub votes: Votes,
     /// The promised ballots, where they are prescribed. 0 means no promise.
     pub promises: Vec<Option<u32>>,
@@ -33,7 +33,7 @@ pub(crate) struct Target {
 
 /// One ballot of a run.
 #[derive(Clone)]
-pub(crate) struct PlannedBallot {
+pub struct PlannedBallot {
     pub vote: LastVote,
     pub quorum: Vec<usize>,
     pub voters: Vec<usize>,
@@ -45,7 +45,7 @@ pub(crate) fn plan(target: &Target) -> Result<Result<Vec<PlannedBallot>, Obstacl
 }
 
 /// Like [`plan`], but gives up after `budget` tables, and subtracts those that it visits.
-pub(crate) fn plan_within(
+pub fn plan_within(
     target: &Target,
     budget: &mut u32,
 ) -> Result<Result<Vec<PlannedBallot>, Obstacle>, ReachError> {

@@ -1,6 +1,6 @@
 //! A table of last votes, and its text form: `1:x - 3:y`.
 
-use crate::protocol::Value;
+use protocol::Value;
 use std::fmt;
 
 /// The last proposal that an acceptor accepted.
@@ -45,7 +45,7 @@ impl VoteTable {
     /// The most intermediate tables that a search may visit.
     pub const STATES_MAX: u32 = 100_000;
 
-    pub(crate) fn of(votes: Vec<Option<LastVote>>) -> Self {
+    pub fn of(votes: Vec<Option<LastVote>>) -> Self {
         VoteTable(votes)
     }
 

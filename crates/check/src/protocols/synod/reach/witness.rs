@@ -2,9 +2,9 @@
 
 use super::search::{PlannedBallot, Target};
 use super::table::VoteTable;
-use crate::protocol::synod::{Config, ProposerConfig};
-use crate::protocol::{Act, Ballot, MessageKind, Node, NodeId, Numbering, Proposal, Set, Setup, Value};
-use crate::sim::{Event, History};
+use protocol::synod::{Config, ProposerConfig};
+use protocol::{Act, Ballot, MessageKind, Node, NodeId, Numbering, Proposal, Set, Setup, Value};
+use sim::{Event, History};
 
 /// Returns the run for a table. Its cluster has a proposer for each value, and one more with a new value for continuing
 /// the run.
@@ -38,7 +38,7 @@ pub(super) fn run_for_table(table: &VoteTable, target: &Target, plan: &[PlannedB
 /// Returns the run of a plan, in which all other messages are lost. `ballot` maps the plan's ballot numbers to the
 /// cluster's ballots. Afterwards, each proposer has its configured value again. Returns `None` unless the run ends in
 /// the target.
-pub(crate) fn witness(
+pub fn witness(
     config: &Config,
     target: &Target,
     plan: &[PlannedBallot],

@@ -3,8 +3,8 @@
 use super::facts::expected_terms;
 use super::protocols::proofs;
 use super::{Condition, Evidence, Expectation, takeovers};
-use crate::protocol::{Act, NodeId};
-use crate::sim::{Event, MsgId, SeededRng, Step, World};
+use protocol::{Act, NodeId};
+use sim::{Event, MsgId, SeededRng, Step, World};
 
 /// The number of random continuations.
 pub(super) const WALKS: u32 = 400;

@@ -1,8 +1,8 @@
 //! Reads what a list of expectations says about the nodes.
 
 use super::{Condition, Expectation};
-use crate::lesson::script::names::normalized;
-use crate::protocol::{FieldKey, NodeId, Value};
+use crate::script::names::normalized;
+use protocol::{FieldKey, NodeId, Value};
 
 /// Returns what the facts expect of a field, with each node.
 pub(super) fn expected(facts: &[Expectation], key: FieldKey) -> Vec<(NodeId, &str)> {
@@ -22,7 +22,7 @@ pub(super) fn expected_terms(facts: &[Expectation]) -> impl Iterator<Item = (Nod
     expected(facts, FieldKey::Round).into_iter().filter_map(|(node, text)| Some((node, text.parse().ok()?)))
 }
 
-pub(in crate::lesson) fn expects_to_lead(facts: &[Expectation], node: NodeId) -> bool {
+pub(crate) fn expects_to_lead(facts: &[Expectation], node: NodeId) -> bool {
     [FieldKey::Phase, FieldKey::State]
         .into_iter()
         .flat_map(|key| expected(facts, key))

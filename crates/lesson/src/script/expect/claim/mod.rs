@@ -1,23 +1,23 @@
 //! Expectations about one slot, one ballot, the messages sent or the continuations of a run.
 
 mod continuation;
-pub(in crate::lesson) mod facts;
-pub(in crate::lesson) mod protocols;
-pub(in crate::lesson) mod refutation;
+pub(crate) mod facts;
+pub(crate) mod protocols;
+pub(crate) mod refutation;
 mod takeovers;
 mod theorems;
-pub(in crate::lesson) mod time;
+pub(crate) mod time;
 
 use super::{Condition, Evidence, Expectation, FieldCondition};
-use crate::check::choosable;
-use crate::lesson::LessonError;
-use crate::lesson::script::names::{means_none, normalized};
-use crate::lesson::script::pattern::{self, Number};
-use crate::lesson::source::Span;
-use crate::protocol::synod::{Config, Promises};
-use crate::protocol::{Ballot, FieldKey, FieldValue, NodeSet, Numbering, Set, Setup, Value};
-use crate::sim::World;
-use crate::text::{Notation, say};
+use crate::LessonError;
+use crate::script::names::{means_none, normalized};
+use crate::script::pattern::{self, Number};
+use crate::source::Span;
+use check::choosable;
+use protocol::synod::{Config, Promises};
+use protocol::{Ballot, FieldKey, FieldValue, NodeSet, Numbering, Set, Setup, Value};
+use sim::World;
+use text::{Notation, say};
 use time::ClockClaim;
 
 /// An expectation that format version 1 did not have.

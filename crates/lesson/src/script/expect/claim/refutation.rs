@@ -3,9 +3,9 @@
 use super::facts::is_named;
 use super::protocols::proofs;
 use super::{Claim, Condition, Evidence, Expectation, FieldCondition, theorems};
-use crate::check::local_states::LocalStates;
-use crate::protocol::{NodeId, Value};
-use crate::sim::{Event, Restrictions, World};
+use check::local_states::LocalStates;
+use protocol::{NodeId, Value};
+use sim::{Event, Restrictions, World};
 
 /// Whether the facts can never hold together, unless a disk is lost or an old command is requested again.
 pub(super) fn is_impossible(world: &World, facts: &[Expectation]) -> bool {
@@ -26,7 +26,7 @@ fn disagree_on_a_slot(facts: &[Expectation]) -> bool {
 }
 
 /// Whether no moves that the restrictions allow can make the facts hold together.
-pub(in crate::lesson) fn is_impossible_under(
+pub(crate) fn is_impossible_under(
     restrictions: &Restrictions,
     start: &Evidence<'_>,
     facts: &[Expectation],
@@ -49,9 +49,7 @@ fn may_hold(states: &LocalStates, start: &Evidence<'_>, fact: &Expectation) -> b
     };
     match &fact.condition {
         Condition::Fields(node, fields) => may_have(*node, fields),
-        Condition::Leaders(leaders) => {
-            leaders.iter().all(|node| states.of(node).any(crate::protocol::Node::leads))
-        }
+        Condition::Leaders(leaders) => leaders.iter().all(|node| states.of(node).any(protocol::Node::leads)),
         Condition::Rule(key, node) => states.may_apply(*node, key),
         Condition::Claim(Claim::ChosenIn(slot, names)) => {
             names.iter().all(|name| states.may_choose(start.world, *slot, |value| is_named(value, name)))

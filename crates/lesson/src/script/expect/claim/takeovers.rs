@@ -1,8 +1,8 @@
 //! Random continuations of Raft and textbook Multi-Paxos that consist of whole takeovers. Single random steps rarely elect
 //! a particular server, and never supply the later command that commits an old entry.
 
-use crate::protocol::{MessageKind, NodeId, NodeSet, Role, Timer};
-use crate::sim::{Event, Packet, SeededRng, Step, World, routine_steps};
+use protocol::{MessageKind, NodeId, NodeSet, Role, Timer};
+use sim::{Event, Packet, SeededRng, Step, World, routine_steps};
 
 const TAKEOVERS_MAX: u32 = 3;
 const STEPS_MAX: u32 = 1_500;

@@ -3,9 +3,9 @@
 use super::facts::expected;
 use super::protocols::proofs;
 use super::{Claim, Condition, Expectation};
-use crate::lesson::script::names::normalized;
-use crate::protocol::FieldKey;
-use crate::sim::World;
+use crate::script::names::normalized;
+use protocol::FieldKey;
+use sim::World;
 
 /// Whether a safety theorem rules out that the facts ever hold together.
 pub(super) fn contradict(world: &World, facts: &[Expectation]) -> bool {

@@ -1,13 +1,13 @@
 //! The expectations about time, and those that end a wait.
 
 use super::{Claim, Evidence, Expectation};
-use crate::lesson::script::clock::{ClockCommand, Until, WaitCondition, invalid};
-use crate::lesson::source::Span;
-use crate::lesson::{Condition, LessonError};
-use crate::sim::{Step, Time, Timing, TimingKey, World};
-use crate::text::{Notation, say};
+use crate::script::clock::{ClockCommand, Until, WaitCondition, invalid};
+use crate::source::Span;
+use crate::{Condition, LessonError};
+use sim::{Step, Time, Timing, TimingKey, World};
 use std::ops::RangeInclusive;
 use std::rc::Rc;
+use text::{Notation, say};
 
 const NEVER: Time = Time(u64::MAX);
 
@@ -72,17 +72,17 @@ impl ClockClaim {
     }
 
     /// Whether the claim's time has passed.
-    pub(in crate::lesson) fn is_past(&self, world: &World) -> bool {
+    pub(crate) fn is_past(&self, world: &World) -> bool {
         matches!(self, ClockClaim::Time(times) if world.time() > Some(*times.end()))
     }
 }
 
 /// Parses the expectations after `wait until`, which semicolons separate.
-pub(in crate::lesson::script) fn wait_until(
+pub(in crate::script) fn wait_until(
     notation: &Notation<'_>,
     text: Span<'_>,
 ) -> Result<ClockCommand, LessonError> {
-    let facts = text.split(';').into_iter().map(|fact| crate::lesson::script::expect::parse(notation, fact));
+    let facts = text.split(';').into_iter().map(|fact| crate::script::expect::parse(notation, fact));
     let facts: Vec<Expectation> = facts.collect::<Result<_, _>>()?;
     let bounds = || facts.iter().filter_map(allowed_times);
     let earliest = bounds().map(|times| *times.start()).max().unwrap_or_default();

@@ -8,10 +8,11 @@ mod types;
 pub(crate) mod write;
 
 use super::{ballot_json, object, option_json, packet_json, proposal_json};
-use crate::protocol::{Count, Field, FieldKey, FieldValue, NodeId, Role, Sequence, Setup, Value};
-use crate::sim::{Packet, World};
+use protocol::{Count, Field, FieldKey, FieldValue, NodeId, Role, Sequence, Setup, Value};
 pub use read::{STATES_MAX, TraceError, parse_itf};
 use serde_json::{Map, Value as Json, json};
+use sim::{Packet, World};
+use text::Vocabulary;
 
 /// Returns the names of a state's variables. Those that are cheap to compare come first, then the nodes of each role.
 fn variables(setup: &Setup) -> Vec<&'static str> {

@@ -1,14 +1,14 @@
 //! Imports a trace by searching for the events that connect its states.
 
 use super::{CONTENTS, tagged, to_itf, variable, variables};
-use crate::protocol::errata::Corrections;
-use crate::protocol::{Act, Link, NodeSet, Role, Setup, Value};
 use crate::share::file::json::{NotJson, as_list, as_number, parse};
 use crate::share::file::schema::{event_key, read_event, read_terms};
 use crate::share::file::{is_unsent, read_setup};
 use crate::share::{FILE_MAX, FileError, Run, RunError};
-use crate::sim::{Event, MomentId, World};
+use protocol::errata::Corrections;
+use protocol::{Act, Link, NodeSet, Role, Setup, Value};
 use serde_json::Value as Json;
+use sim::{Event, MomentId, World};
 use std::cell::OnceCell;
 use std::collections::BTreeSet;
 use std::rc::Rc;

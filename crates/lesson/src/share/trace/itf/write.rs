@@ -6,11 +6,11 @@ use crate::share::file::json::{Document, compact};
 use crate::share::file::schema::{cluster_json, event_key, terms_json, write_event};
 use crate::share::file::with_mark;
 use crate::share::{FILE_MAX, Run};
-use crate::sim::World;
-use crate::text::{grouped, say};
 use serde_json::{Value as Json, json};
+use sim::World;
 use std::io;
 use std::rc::Rc;
+use text::{grouped, say};
 
 /// Exports the current branch as an ITF trace. The `action` variable summarizes each transition, and `events`, beside
 /// the states, records them in full. Apalache requires `varTypes`; `itf-rs` accepts only strings in `#meta`.
@@ -71,7 +71,7 @@ pub fn itf_warning() -> String {
 }
 
 /// Whether the states alone exceed this many bytes. Stops as soon as the limit is passed.
-pub(crate) fn itf_states_exceed(run: &Run, bytes: usize) -> bool {
+pub fn itf_states_exceed(run: &Run, bytes: usize) -> bool {
     states(run).try_fold(bytes, |left, state| left.checked_sub(compact(&state).len())).is_none()
 }
 

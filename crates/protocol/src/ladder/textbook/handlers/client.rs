@@ -1,8 +1,8 @@
 //! A client sends each request to the server that answered last. After a timeout it sends the same request to all.
 
 use super::Out;
-use crate::protocol::ladder::{Client, Context, Message, Request, Rule};
-use crate::protocol::{self, Input, NodeId, Observation, Sequence, Timer, Value};
+use crate::ladder::{Client, Context, Message, Request, Rule};
+use crate::{Input, NodeId, Observation, Sequence, Timer, Value};
 
 impl Client {
     /// A client sends its command to the leader, and retries with the same command (Ousterhout and Ongaro,
@@ -19,7 +19,7 @@ impl Client {
                 out.rule(Rule::RetryRequest { value: value.clone() });
                 send(ctx, ctx.config.server_ids(), value, out);
             }
-            Input::Message(from, protocol::Message::Ladder(Message::Reply(state, _))) => {
+            Input::Message(from, crate::Message::Ladder(Message::Reply(state, _))) => {
                 self.on_reply(ctx, from, state, out);
             }
             Input::Crash => self.on_crash(),

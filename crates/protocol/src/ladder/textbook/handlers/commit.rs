@@ -1,9 +1,9 @@
 //! How servers learn what is chosen. Only the leader counts votes, and its commit index tells the others.
 
 use super::{Message, Out};
-use crate::protocol::ladder::variants::learner::is_confirmed;
-use crate::protocol::ladder::{self, Accepted, Context, Request, Rule, Server};
-use crate::protocol::{Ballot, Bug, NodeId, Timer};
+use crate::ladder::variants::learner::is_confirmed;
+use crate::ladder::{self, Accepted, Context, Request, Rule, Server};
+use crate::{Ballot, Bug, NodeId, Timer};
 
 /// The most slots that a server asks for, or retransmits, at a time.
 pub(super) const BATCH: usize = 8;

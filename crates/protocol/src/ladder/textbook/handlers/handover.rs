@@ -6,8 +6,8 @@
 
 use super::commit::BATCH;
 use super::{Message, Out};
-use crate::protocol::ladder::{Context, Rule, Server};
-use crate::protocol::{Ballot, NodeId};
+use crate::ladder::{Context, Rule, Server};
+use crate::{Ballot, NodeId};
 
 impl Server {
     /// Compares a heartbeat's commit index with this server's log (our addition).

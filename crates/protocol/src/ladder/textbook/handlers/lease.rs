@@ -5,9 +5,9 @@
 //! before any of them ends. In a timed run the leader also counts a shorter period, in case its clock is slow.
 
 use super::reads::Reader;
-use crate::protocol::ladder::Rule;
-use crate::protocol::ladder::textbook::ReadState;
-use crate::protocol::{Ballot, Bug, Grant, Input, NodeId, Timer};
+use crate::ladder::Rule;
+use crate::ladder::textbook::ReadState;
+use crate::{Ballot, Bug, Grant, Input, NodeId, Timer};
 
 impl Reader<'_> {
     /// A new leader asks for a lease as soon as no grant binds it.

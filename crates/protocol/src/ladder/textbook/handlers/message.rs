@@ -1,7 +1,7 @@
 //! The messages that textbook Multi-Paxos adds to those of the ladder.
 
-use crate::protocol::ladder::Request;
-use crate::protocol::{Ballot, Content, Detail, Fact, MessageKind, ProtocolMessage};
+use crate::ladder::Request;
+use crate::{Ballot, Content, Detail, Fact, MessageKind, ProtocolMessage};
 
 /// A message that carries the leader's commit index, asks for chosen commands, or confirms a leader. The commit index is the
 /// highest slot up to which the leader knows every command to be chosen.

@@ -10,16 +10,16 @@ mod server;
 
 pub use message::Message;
 
-use crate::protocol::ladder::{Context, Node, Rule};
-use crate::protocol::{self, Input};
+use crate::Input;
+use crate::ladder::{Context, Node, Rule};
 use reads::Reader;
 
 /// The handlers send both the rung's messages and their own.
-type Out = protocol::Out<protocol::Message, Rule>;
+type Out = crate::Out<crate::Message, Rule>;
 
-impl protocol::Node {
+impl crate::Node {
     /// Handles one input in textbook Multi-Paxos.
-    pub(in crate::protocol) fn handle_extended(&mut self, ctx: Context<'_>, input: Input<'_>) -> Out {
+    pub(crate) fn handle_extended(&mut self, ctx: Context<'_>, input: Input<'_>) -> Out {
         let mut out = Out::default();
         match self {
             // `World::under` may have put the server into a cluster with other reads.

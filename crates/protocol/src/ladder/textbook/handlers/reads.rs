@@ -8,10 +8,10 @@
 //!   quorum that has not. With a lease, it has their word in advance (`lease.rs`).
 
 use super::{Message, Out};
-use crate::protocol::ladder::textbook::reads::{LeaderReads, Read};
-use crate::protocol::ladder::textbook::{ReadState, Reads};
-use crate::protocol::ladder::{self, Context, Request, Rule, Server};
-use crate::protocol::{self, Ballot, Bug, Input, NodeId, Timer};
+use crate::ladder::textbook::reads::{LeaderReads, Read};
+use crate::ladder::textbook::{ReadState, Reads};
+use crate::ladder::{self, Context, Request, Rule, Server};
+use crate::{Ballot, Bug, Input, NodeId, Timer};
 
 /// A server with its state for reads, during one step.
 pub(super) struct Reader<'a> {
@@ -39,7 +39,7 @@ impl Reader<'_> {
     }
 
     fn dispatch(&mut self, input: Input<'_>) {
-        use protocol::Message::{Ladder, Textbook};
+        use crate::Message::{Ladder, Textbook};
         let was_leader = self.server.leads();
         match input {
             Input::Message(_, Ladder(ladder::Message::Request(request)))

@@ -2,9 +2,9 @@
 
 use super::commit::BATCH;
 use super::{Message, Out};
-use crate::protocol::ladder::variants::{acceptor, leader, learner};
-use crate::protocol::ladder::{self, Accepted, Context, Request, Rule, Server};
-use crate::protocol::{self, Act, Bug, Input, NodeId, Observation, Timer};
+use crate::ladder::variants::{acceptor, leader, learner};
+use crate::ladder::{self, Accepted, Context, Request, Rule, Server};
+use crate::{Act, Bug, Input, NodeId, Observation, Timer};
 
 impl Server {
     pub(super) fn handle(&mut self, ctx: Context<'_>, input: Input<'_>, out: &mut Out) {
@@ -20,10 +20,10 @@ impl Server {
                 out.observe(ctx.config.invocation(value.clone()));
                 self.on_command(ctx, Request { value, client: None }, out);
             }
-            Input::Message(from, protocol::Message::Ladder(message)) => {
+            Input::Message(from, crate::Message::Ladder(message)) => {
                 self.on_rung_message(ctx, from, message, out);
             }
-            Input::Message(from, protocol::Message::Textbook(message)) => {
+            Input::Message(from, crate::Message::Textbook(message)) => {
                 self.on_own_message(ctx, from, message, out);
             }
             Input::Message(..) => {}
@@ -224,7 +224,7 @@ impl Server {
 
 impl ladder::Config {
     /// The observation that a command has been requested. Only an operation has a result to check.
-    pub(super) fn invocation(&self, command: protocol::Value) -> Observation {
+    pub(super) fn invocation(&self, command: crate::Value) -> Observation {
         if self.has_result(&command) { Observation::Called(command) } else { Observation::Asked(command) }
     }
 }

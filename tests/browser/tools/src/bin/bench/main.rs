@@ -391,7 +391,7 @@ async fn usable(title: &str, route: &str, connection: Connection, visits: usize)
         let link = json!({ "offline": false, "latency": connection.latency_ms, "downloadThroughput": connection.kbit_per_s * 125, "uploadThroughput": -1 });
         session.devtools("Network.emulateNetworkConditions", link).await?;
         session.devtools("Page.addScriptToEvaluateOnNewDocument", json!({ "source": WATCH })).await?;
-        session.open(&server.url(&format!("/{route}"))).await?;
+        session.open_until_live(&server.url(&format!("/{route}"))).await?;
         session.wait_until("window.usable").await?;
         for (state, times) in &mut times {
             times.extend(session.evaluate(&format!("window.{state}")).await?.as_f64());

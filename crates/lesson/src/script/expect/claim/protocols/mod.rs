@@ -3,12 +3,12 @@
 mod raft;
 mod textbook;
 
-use crate::lesson::Expectation;
-use crate::protocol::Setup;
-use crate::sim::World;
+use crate::Expectation;
+use protocol::Setup;
+use sim::World;
 
 /// A protocol whose servers take over from each other and execute one log.
-pub(in crate::lesson) trait Proofs {
+pub(crate) trait Proofs {
     /// Whether the protocol's safety proof rules out the facts. The cluster must follow the correct rules.
     fn safety_rules_out(&self, world: &World, facts: &[Expectation]) -> bool;
 
@@ -28,7 +28,7 @@ pub(in crate::lesson) trait Proofs {
     }
 }
 
-pub(in crate::lesson) fn proofs(setup: &Setup) -> Option<&dyn Proofs> {
+pub(crate) fn proofs(setup: &Setup) -> Option<&dyn Proofs> {
     match setup {
         Setup::Raft(config) => Some(config),
         Setup::Ladder(config) if config.is_textbook() => Some(config),

@@ -1,14 +1,14 @@
 //! What can never happen in Raft.
 
 use super::Proofs;
-use crate::check::raft_outlook::{Outlook, commit_ceiling_among};
-use crate::check::raft_reach::TermTable;
-use crate::lesson::script::expect::claim::facts::{expected, expected_terms, expects_to_lead, is_named};
-use crate::lesson::script::names::means_none;
-use crate::lesson::{Claim, Condition, Expectation};
-use crate::protocol::raft::{Config, EntryId};
-use crate::protocol::{FieldKey, NodeId, Role, saturating_u32};
-use crate::sim::World;
+use crate::script::expect::claim::facts::{expected, expected_terms, expects_to_lead, is_named};
+use crate::script::names::means_none;
+use crate::{Claim, Condition, Expectation};
+use check::raft_outlook::{Outlook, commit_ceiling_among};
+use check::raft_reach::TermTable;
+use protocol::raft::{Config, EntryId};
+use protocol::{FieldKey, NodeId, Role, saturating_u32};
+use sim::World;
 
 impl Proofs for Config {
     fn safety_rules_out(&self, world: &World, facts: &[Expectation]) -> bool {

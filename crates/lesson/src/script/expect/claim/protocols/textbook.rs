@@ -1,11 +1,11 @@
 //! What can never happen in textbook Multi-Paxos.
 
 use super::Proofs;
-use crate::lesson::Expectation;
-use crate::lesson::script::expect::claim::facts::{expected_terms, expects_to_lead};
-use crate::protocol::ladder::Config;
-use crate::protocol::{MessageKind, NodeId, NodeSet};
-use crate::sim::World;
+use crate::Expectation;
+use crate::script::expect::claim::facts::{expected_terms, expects_to_lead};
+use protocol::ladder::Config;
+use protocol::{MessageKind, NodeId, NodeSet};
+use sim::World;
 
 impl Proofs for Config {
     fn safety_rules_out(&self, world: &World, facts: &[Expectation]) -> bool {

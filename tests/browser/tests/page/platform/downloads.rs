@@ -1,0 +1,132 @@
+//! The parts that the page downloads once it is live: content, other languages and the worker.
+
+use anyhow::{Context, Result};
+use paxoscope_browser::{PageServer, Session};
+use paxoscope_site::Site;
+use std::fs;
+use std::path::PathBuf;
+use tempfile::TempDir;
+
+const LESSON: &str = "/#/lesson/course-adoption/0";
+const NOTICE: &str = "document.querySelector('.bars')?.textContent";
+const DISCONNECT: &str =
+    "void (window.realFetch = fetch, window.fetch = () => Promise.reject(new TypeError()))";
+
+/// A host that lacks the worker, and every pack except those with some given files.
+struct PartialHost {
+    site: Site,
+    folder: TempDir,
+    server: PageServer,
+    session: Session,
+}
+
+impl PartialHost {
+    async fn with(prefixes: &[&str]) -> Result<Self> {
+        let built =
+            std::env::var_os("PAXOSCOPE_DIST").map(PathBuf::from).context("run with `cargo xtask ci`")?;
+        let site = Site::read(&built)?.without_articles()?.without_offline_cache()?;
+        let folder = TempDir::new()?;
+        site.write(folder.path())?;
+        let is_wanted = |path: &str| prefixes.iter().any(|prefix| path.starts_with(prefix));
+        for (pack, paths) in site.packs() {
+            if !paths.as_array().into_iter().flatten().filter_map(|path| path.as_str()).any(is_wanted) {
+                fs::remove_file(folder.path().join(pack))?;
+            }
+        }
+        for file in site.worker_files() {
+            fs::remove_file(folder.path().join(file))?;
+        }
+        let (server, session) = (PageServer::serve(folder.path()).await?, Session::start().await?);
+        Ok(PartialHost { site, folder, server, session })
+    }
+
+    async fn at_lesson() -> Result<Self> {
+        let host = PartialHost::with(&["lessons/course-adoption.md"]).await?;
+        host.session.open(&host.server.url(LESSON)).await?;
+        Ok(host)
+    }
+
+    fn restore(&self) -> Result<()> {
+        self.site.files().try_for_each(|(name, bytes)| Ok(fs::write(self.folder.path().join(name), bytes)?))
+    }
+
+    async fn wait_for_notice(&self, text: &str) -> Result<()> {
+        self.session.wait_until(&format!("{NOTICE}?.includes('{text}')")).await
+    }
+
+    async fn step(&self) -> Result<()> {
+        self.session.press("ArrowRight").await?;
+        self.session.wait_until("location.hash.includes('course-adoption/1')").await
+    }
+}
+
+#[tokio::test]
+async fn lesson_needs_neither_the_worker_nor_other_content() -> Result<()> {
+    let host = PartialHost::at_lesson().await?;
+    host.step().await?;
+    assert_eq!(host.session.evaluate(NOTICE).await?, "");
+    Ok(())
+}
+
+#[tokio::test]
+async fn home_page_needs_only_the_answers() -> Result<()> {
+    let host = PartialHost::with(&["answers/basics.en.md"]).await?;
+    host.session.open(&host.server.url("/")).await?;
+    host.session.wait_until("document.querySelectorAll('.question-list li').length === 5").await
+}
+
+#[tokio::test]
+async fn failed_part_is_reported_and_can_be_retried() -> Result<()> {
+    for (action, result) in [
+        ("location.hash = '#/lesson/pmmc-store/0'", "location.hash.includes('pmmc-store')"),
+        ("location.hash += '?lang=de'", "document.documentElement.lang === 'de'"),
+        ("location.hash = '#/lab/promise'", "document.querySelector('source-editor')"),
+    ] {
+        let host = PartialHost::at_lesson().await?;
+        let title = host.session.client.title().await?;
+        host.session.evaluate(DISCONNECT).await?;
+        host.session.evaluate(&format!("void ({action})")).await?;
+        host.wait_for_notice("did not load").await?;
+        assert_eq!(host.session.client.title().await?, title);
+        host.step().await?;
+        host.restore()?;
+        host.session.evaluate("void (window.fetch = realFetch)").await?;
+        host.session.click("button", "Try again").await?;
+        host.session
+            .wait_until(&format!("{result} && document.title !== {title:?} && {NOTICE} === ''"))
+            .await?;
+    }
+    Ok(())
+}
+
+#[tokio::test]
+async fn request_for_the_worker_goes_on_after_a_retry() -> Result<()> {
+    let host = PartialHost::at_lesson().await?;
+    host.session.evaluate(DISCONNECT).await?;
+    host.session.press("l").await?;
+    host.wait_for_notice("did not load").await?;
+    host.restore()?;
+    host.session.evaluate("void (window.fetch = realFetch)").await?;
+    host.session.click("dialog button", "Try again").await?;
+    host.session.wait_for(".qr-dark").await.map(drop)
+}
+
+#[tokio::test]
+async fn part_that_a_deployment_has_removed_asks_for_a_reload() -> Result<()> {
+    let host = PartialHost::at_lesson().await?;
+    host.session.evaluate("void (location.hash = '#/lab/promise')").await?;
+    host.wait_for_notice("has been updated").await?;
+    host.restore()?;
+    host.session.click("button", "Reload").await?;
+    host.session.wait_for("source-editor").await.map(drop)
+}
+
+#[tokio::test]
+async fn missing_first_lesson_is_reported() -> Result<()> {
+    let host = PartialHost::with(&[]).await?;
+    host.session.client.goto(&host.server.url(LESSON)).await?;
+    host.session.wait_for(".loading[data-failed]").await?;
+    host.restore()?;
+    host.session.click("button", "Try again").await?;
+    host.session.wait_for("main .card").await.map(drop)
+}
