@@ -124,9 +124,10 @@ impl Session {
         self.wait_for_downloads().await
     }
 
-    /// Waits until the live page has downloaded its other parts.
+    /// Waits until the live page has downloaded its other parts, if it has any.
     pub async fn wait_for_downloads(&self) -> Result<()> {
-        self.wait_until("'downloaded' in document.documentElement.dataset").await?;
+        let is_done = "'downloaded' in document.documentElement.dataset || !document.querySelector('#packs')";
+        self.wait_until(&format!("document.querySelector('main') && ({is_done})")).await?;
         self.settle().await
     }
 

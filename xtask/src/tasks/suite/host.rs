@@ -14,6 +14,9 @@ pub const ALL_TARGETS: &[&str] = &["--all-targets", "--features=xtask/tasks,xtas
 /// The names of the slow searches and sweeps end with this. `cargo xtask test` leaves them to `cargo xtask ci`.
 const SLOW: &str = "_in_ci";
 
+const CRATES: [&str; 9] =
+    ["protocol", "interpreter", "sim", "check", "text", "lesson", "scene", "tools", "app"];
+
 /// Cargo derives the features of every dependency from the selected packages, and compiles it again if they differ.
 /// So every command selects the workspace, and may exclude only packages that the remaining ones depend on.
 fn cargo_test(suite: &Suite) -> Command {
@@ -23,6 +26,10 @@ fn cargo_test(suite: &Suite) -> Command {
     // Incremental compilation makes the first build much slower.
     if !suite.options.build.quick {
         command.env("CARGO_INCREMENTAL", "0");
+        // One codegen unit repeats less work and yields faster tests. The other cores compile other crates.
+        command.args(
+            CRATES.map(|name| format!("--config=profile.dev.package.paxoscope-{name}.codegen-units=1")),
+        );
     }
     command
 }

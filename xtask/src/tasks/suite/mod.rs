@@ -257,7 +257,7 @@ mod tests {
 
     #[test]
     fn ci_adds_the_lints_and_the_browser_suite() {
-        let expected = "format licenses lint-js lint lint-wasm docs page chromium firefox unit-slow";
+        let expected = "format licenses lint-js lint lint-wasm page chromium firefox unit-slow";
         assert_eq!(names_in(Tier::Ci, &Test::default()).join(" "), expected);
     }
 

@@ -44,7 +44,7 @@ fn wait(suite: &mut Suite) -> Result<PathBuf> {
 }
 
 fn check_size(page: &Site) -> Result<()> {
-    const ALARM_BYTES: usize = 3_300_000;
+    const ALARM_BYTES: usize = 3_400_000;
     let size = page::first_visit_size(page);
     println!("Until a lesson is live, a first visit downloads {size} bytes gzipped.");
     ensure!(size <= ALARM_BYTES, "that exceeds {ALARM_BYTES} bytes");

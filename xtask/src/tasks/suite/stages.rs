@@ -59,7 +59,6 @@ pub const STAGES: &[Stage] = &[
     Tier::Ci.stage("lint-js", "ESLint, tsc and Stylelint", lint_javascript).using(&[system::NPM]),
     Tier::Ci.stage("lint", "clippy, for the host", lint_host),
     Tier::Ci.stage("lint-wasm", "clippy, for the page", lint_page),
-    Tier::Ci.stage("docs", "rustdoc", docs),
     Tier::Ci
         .stage("page", "the published page and its size", pages::finish_published)
         .starting(pages::start_published),
@@ -71,6 +70,7 @@ pub const STAGES: &[Stage] = &[
     Tier::Ci
         .stage("unit-slow", "the slowest host tests; `--only unit` includes them", host::finish_slow)
         .starting(host::start_slow),
+    Tier::Full.stage("docs", "rustdoc", docs),
     Tier::Full.stage("systems", "type checks for macOS and Windows", systems::type_check),
     Tier::Full
         .stage("wine", "the command's tests for Windows, under Wine", systems::wine)

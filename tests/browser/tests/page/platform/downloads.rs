@@ -8,7 +8,7 @@ use std::path::PathBuf;
 use tempfile::TempDir;
 
 const LESSON: &str = "/#/lesson/course-adoption/0";
-const NOTICE: &str = "document.querySelector('.bars')?.textContent";
+const NOTICE: &str = "[...document.querySelectorAll('.problem')].map(it => it.textContent).join('')";
 const DISCONNECT: &str =
     "void (window.realFetch = fetch, window.fetch = () => Promise.reject(new TypeError()))";
 
@@ -51,7 +51,7 @@ impl PartialHost {
     }
 
     async fn wait_for_notice(&self, text: &str) -> Result<()> {
-        self.session.wait_until(&format!("{NOTICE}?.includes('{text}')")).await
+        self.session.wait_until(&format!("{NOTICE}.includes('{text}')")).await
     }
 
     async fn step(&self) -> Result<()> {
@@ -107,7 +107,7 @@ async fn request_for_the_worker_goes_on_after_a_retry() -> Result<()> {
     host.wait_for_notice("did not load").await?;
     host.restore()?;
     host.session.evaluate("void (window.fetch = realFetch)").await?;
-    host.session.click("dialog button", "Try again").await?;
+    host.session.click("button", "Try again").await?;
     host.session.wait_for(".qr-dark").await.map(drop)
 }
 

@@ -85,6 +85,7 @@ async fn english_slides_read_from_the_back_row() -> Result<()> {
 }
 
 #[tokio::test]
+#[ignore = "a long sweep; run it with `cargo xtask test --full`"]
 async fn german_slides_read_from_the_back_row() -> Result<()> {
     check_lessons("de", 2).await
 }
