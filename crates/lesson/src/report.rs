@@ -23,7 +23,7 @@ pub fn check(lessons: &[(&str, &str)]) -> LessonReport {
     LessonReport { text: lines.join("\n"), holds }
 }
 
-/// Like [`check`], for scenarios. A scenario must have exactly one part, with prose and a script but no question or
+/// Like [`check()`], for scenarios. A scenario must have exactly one part, with prose and a script but no question or
 /// figure.
 pub fn check_starts(starts: &[(&str, &str)]) -> LessonReport {
     let (mut lines, args) = failures(starts);

@@ -14,7 +14,7 @@ pub const ALL_TARGETS: &[&str] = &["--all-targets", "--features=xtask/tasks,xtas
 /// The names of the slow searches and sweeps end with this. `cargo xtask test` leaves them to `cargo xtask ci`.
 const SLOW: &str = "_in_ci";
 
-const CRATES: [&str; 9] =
+pub const CRATES: [&str; 9] =
     ["protocol", "interpreter", "sim", "check", "text", "lesson", "scene", "tools", "app"];
 
 /// Cargo derives the features of every dependency from the selected packages, and compiles it again if they differ.

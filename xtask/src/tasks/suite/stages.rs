@@ -165,7 +165,8 @@ fn clippy(suite: &Suite, arguments: &[&str]) -> Result<()> {
 /// Checks the documentation of the library and its crates.
 fn docs(suite: &mut Suite) -> Result<()> {
     let mut command = suite.workspace.cargo(&["doc", "--no-deps", "--lib", "--document-private-items"]);
-    command.args(host::WORKSPACE).args(["--exclude=xtask", "--exclude=paxoscope-benches"]);
+    command.args(["--no-default-features", "--package=paxoscope"]);
+    command.args(host::CRATES.map(|name| format!("--package=paxoscope-{name}")));
     run(command.env("RUSTDOCFLAGS", "-D warnings"))
 }
 
