@@ -13,6 +13,6 @@ offline-failed = Paxoscope could not be saved for offline use. Check your connec
 
 download-pending = Loading…
 download-unbuilt = The lab, the checks and the exports are still being built. This continues by itself in a minute or two.
-download-failed = A part of the page did not load. Check your connection. Your work is unchanged.
+download-failed = Part of the page did not load. Check your connection. Your work is unchanged.
 download-replaced = Paxoscope has been updated since you opened it. Reload the page to go on; your work is kept.
 download-reload = Reload
