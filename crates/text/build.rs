@@ -10,10 +10,14 @@ use std::path::Path;
 use std::{env, fs, io};
 
 const STATIC: &str = "../../static";
+const DOWNLOADS: &str = "PAXOSCOPE_DOWNLOADS_CONTENT";
 const FOLDERS: [&str; 5] = ["answers", "constructions", "lessons", "starts", "text"];
 
 fn main() -> io::Result<()> {
+    // Only this repository sets the variable (`.cargo/config.toml`). Other programs get all files, even in a browser.
+    println!("cargo::rerun-if-env-changed={DOWNLOADS}");
     let is_for_browsers = env::var("CARGO_CFG_TARGET_ARCH").is_ok_and(|arch| arch == "wasm32");
+    let is_for_the_page = is_for_browsers && env::var_os(DOWNLOADS).is_some();
     let mut paths = Vec::new();
     for folder in FOLDERS {
         println!("cargo::rerun-if-changed={STATIC}/{folder}");
@@ -23,7 +27,7 @@ fn main() -> io::Result<()> {
     let mut rows = String::new();
     for path in &paths {
         let text = fs::read_to_string(Path::new(STATIC).join(path))?;
-        let embedded = (!is_for_browsers || content::is_in_module(path)).then_some(&text);
+        let embedded = (!is_for_the_page || content::is_in_module(path)).then_some(&text);
         let _ = writeln!(rows, "File::new({path:?}, {:?}, {embedded:?}),", head(path, &text));
     }
     let out = env::var_os("OUT_DIR").expect("Cargo sets this variable");

@@ -1,8 +1,8 @@
 //! Sends the components' requests to the reducer. On the way, it waits for downloads and runs the student's code in a worker.
 
-use super::platform::dom;
 use super::platform::downloads::{self, Status};
 use super::platform::worker::{Requests, WorkerEvent, WorkerHandle};
+use super::platform::{dom, url, window};
 use super::store::Store;
 use app::{AppState, InputQueue, QueueOutcome, Request};
 use gloo_timers::callback::Timeout;
@@ -83,6 +83,16 @@ impl Dispatch {
         }
     }
 
+    /// Loads the current build, at the page that this one could not open.
+    pub fn reload(&self) {
+        if let Some(address) = self.0.queue.borrow().postponed_address() {
+            url::show_hash(&address, true);
+        }
+        // A browser refuses only for a frame of another origin.
+        let _ = window().location().reload();
+    }
+
+    /// Cancels the requests that needed the failed downloads. Another tab's work stays stored, because saving merges.
     pub fn dismiss_failed_downloads(&self) {
         self.0.queue.borrow_mut().take_postponed();
         downloads::dismiss_failures();

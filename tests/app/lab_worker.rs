@@ -3,6 +3,7 @@
 use crate::common::student::at;
 use app::{
     AppState, Download, InputQueue, LabAction, Navigation, Playback, QueueOutcome, Request, Simulation,
+    Transfer,
 };
 use paxoscope::protocol::NodeId;
 use paxoscope::protocol::script::{Cause, LabStage};
@@ -169,4 +170,19 @@ fn failed_download_holds_up_no_later_input_and_can_be_retried() {
         queue.push(request);
     }
     assert!(serve(&mut queue).0.page.is_lab());
+}
+
+#[test]
+fn new_address_cancels_only_what_was_meant_for_the_old_page() {
+    let text = LabStage::Whole.solution().into();
+    let import = Request::from(Transfer::ImportFile { name: "mine.rhai".into(), text });
+    let mut queue = InputQueue::new(|| at("#/sandbox"));
+    for request in [open("#/lab/whole"), import.clone()] {
+        queue.push(request);
+        assert!(awaits_worker(&mut queue) && queue.postpone());
+    }
+    assert_eq!(queue.postponed_address().as_deref(), Some("#/lab/whole"));
+    queue.push(open("#/lesson/course-problem/0"));
+    assert_eq!(queue.postponed_address(), None);
+    assert_eq!(queue.take_postponed(), [import]);
 }

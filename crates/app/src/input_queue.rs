@@ -3,7 +3,8 @@
 //!
 //! `protocol::script::remote` and `text::content` explain how a change is attempted.
 
-use crate::{AppState, LabAction, Page, Request, Section};
+use crate::lecture::LectureAction;
+use crate::{AppState, LabAction, Navigation, Page, Request, Section, Transfer};
 use lesson::Answer;
 use lesson::construction::Construction;
 use protocol::script::remote::{Missing, Results};
@@ -76,7 +77,7 @@ impl InputQueue {
         }
         let is_navigation = |request: &Request| matches!(request, Request::Navigation(_));
         if is_navigation(&request) {
-            self.postponed.retain(|request| !is_navigation(request));
+            self.postponed.retain(applies_to_every_page);
             self.requests.pop_front_if(|first| self.is_downloading && is_navigation(first));
         }
         self.requests.push_back(request);
@@ -111,6 +112,15 @@ impl InputQueue {
     /// Removes and returns the requests that were set aside.
     pub fn take_postponed(&mut self) -> Vec<Request> {
         std::mem::take(&mut self.postponed)
+    }
+
+    /// The address of the page that could not be opened.
+    pub fn postponed_address(&self) -> Option<String> {
+        self.postponed.iter().rev().find_map(|request| match request {
+            Request::Navigation(Navigation::Go(route)) => Some(route.to_string()),
+            Request::Navigation(Navigation::Arrive(address)) => Some(address.clone()),
+            _ => None,
+        })
     }
 
     /// Handles the waiting requests, as far as that is possible. `has_worker` says whether the worker's module has arrived.
@@ -179,6 +189,16 @@ impl InputQueue {
         let calls = serde_json::to_string(missing).expect("calls are plain data");
         QueueOutcome::Ask(self.id, WorkerRequest::Calls(&calls).write(self.id))
     }
+}
+
+/// Any other request would be retried on a page that it was not meant for.
+fn applies_to_every_page(request: &Request) -> bool {
+    matches!(
+        request,
+        Request::Preference(_)
+            | Request::Lecture(LectureAction::Fetched(..))
+            | Request::Transfer(Transfer::Import(_) | Transfer::ImportFile { .. } | Transfer::Stored(..))
+    )
 }
 
 /// Reads the files that the views of a state will need. A page with a run needs no other lesson than its own, which the

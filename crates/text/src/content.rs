@@ -1,6 +1,6 @@
 //! The built-in lessons, answers, constructions and translations: the files of `static/` that `build.rs` lists.
 //!
-//! A native program contains them all. The page contains few (`build/content.rs`), and downloads the rest. It *attempts*
+//! Other programs contain them all. The page contains few (`build/content.rs`), and downloads the rest. It *attempts*
 //! each change on a copy of its state. If that read a file which has not arrived, it discards the copy and waits for the
 //! file. So a reader may go on with a stand-in, but must not cache what it made of it.
 

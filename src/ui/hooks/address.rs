@@ -202,6 +202,8 @@ impl AddressBar {
         if is_arrival {
             self.known = url::hash();
             self.has_arrived = true;
+            // The new page may wait for a download. Its address must not be overwritten meanwhile.
+            self.is_stale = false;
         }
         is_arrival
     }

@@ -13,15 +13,15 @@ use yew::prelude::*;
 
 #[hook]
 pub fn use_lecture_files(state: &AppState, dispatch: &Dispatch) {
-    let in_flight = use_mut_ref(Set::default);
-    for path in state.lectures.pending(state.context()) {
-        if in_flight.borrow_mut().insert(path.clone()) {
-            let in_flight = in_flight.clone();
+    let pending = Set::from_iter(state.lectures.pending(state.context()));
+    // A file stays pending after its download, for as long as its lessons have not arrived.
+    let requested = use_mut_ref(Set::default).replace(pending.clone());
+    for path in pending {
+        if !requested.contains(&path) {
             let dispatch = dispatch.clone();
             wasm_bindgen_futures::spawn_local(async move {
                 // Some hosts answer every unknown path with a page.
                 let source = network::get_text(&path).await.ok().filter(|text| is_lecture(text));
-                in_flight.borrow_mut().remove(&path);
                 dispatch.dispatch(LectureAction::Fetched(path, source.map(Into::into)));
             });
         }

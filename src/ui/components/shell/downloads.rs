@@ -3,7 +3,6 @@
 use crate::ui::components::common::icons::icon;
 use crate::ui::components::common::words::{button, leaf, localized, localized_attr};
 use crate::ui::platform::downloads::{self, Failure, Status};
-use crate::ui::platform::window;
 use crate::ui::store::{use_dispatch, use_language};
 use app::Download;
 use yew::prelude::*;
@@ -28,7 +27,7 @@ pub fn DownloadNotice() -> Html {
             </div>
         }
     };
-    let retry = dispatch.clone();
+    let (retry, reload) = (dispatch.clone(), dispatch.clone());
     let waiting =
         if downloads::awaits_build(&Download::Worker) { "download-unbuilt" } else { "download-pending" };
     html! {
@@ -36,7 +35,7 @@ pub fn DownloadNotice() -> Html {
             if *status == Status::Failed(Failure::Unreachable) {
                 { failure("download-failed", "tools-again", Callback::from(move |_| retry.retry_downloads())) }
             } else if *status == Status::Failed(Failure::Replaced) {
-                { failure("download-replaced", "download-reload", Callback::from(|_| drop(window().location().reload()))) }
+                { failure("download-replaced", "download-reload", Callback::from(move |_| reload.reload())) }
             }
             <p class="fetching downloading" aria-live="polite">if *status == Status::Pending { { localized(waiting) } }</p>
         </>

@@ -116,6 +116,8 @@ async fn part_that_a_deployment_has_removed_asks_for_a_reload() -> Result<()> {
     let host = PartialHost::at_lesson().await?;
     host.session.evaluate("void (location.hash = '#/lab/promise')").await?;
     host.wait_for_notice("has been updated").await?;
+    // This gives the address back to the lesson.
+    host.step().await?;
     host.restore()?;
     host.session.click("button", "Reload").await?;
     host.session.wait_for("source-editor").await.map(drop)
