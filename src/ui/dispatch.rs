@@ -1,6 +1,6 @@
 //! Sends the components' requests to the reducer. On the way, it waits for downloads and runs the student's code in a worker.
 
-use super::platform::downloads::{self, Status};
+use super::platform::downloads::{self, Status, Waiter};
 use super::platform::worker::{Requests, WorkerEvent, WorkerHandle};
 use super::platform::{dom, url, window};
 use super::store::Store;
@@ -74,15 +74,6 @@ impl Dispatch {
         self.0.run();
     }
 
-    /// Repeats the failed downloads, and the requests that needed them.
-    pub fn retry_downloads(&self) {
-        downloads::retry();
-        let requests = self.0.queue.borrow_mut().take_postponed();
-        for request in requests {
-            self.dispatch(request);
-        }
-    }
-
     /// Loads the current build, at the page that this one could not open.
     pub fn reload(&self) {
         if let Some(address) = self.0.queue.borrow().postponed_address() {
@@ -94,8 +85,14 @@ impl Dispatch {
 
     /// Cancels the requests that needed the failed downloads. Another tab's work stays stored, because saving merges.
     pub fn dismiss_failed_downloads(&self) {
-        self.0.queue.borrow_mut().take_postponed();
+        let is_away = self.0.queue.borrow().postponed_address() == Some(url::hash());
+        self.0.queue.borrow_mut().cancel_postponed();
         downloads::dismiss_failures();
+        // A link does nothing while the address is its own.
+        let shown = self.0.shown.borrow().clone();
+        if let Some(shown) = shown.filter(|_| is_away) {
+            let _ = window().location().replace(&shown.address());
+        }
     }
 }
 
@@ -115,6 +112,9 @@ impl Dispatcher {
         match outcome {
             QueueOutcome::Show(state) => {
                 self.watchdog.take();
+                if !self.queue.borrow().has_postponed() {
+                    downloads::release(Waiter::Input);
+                }
                 self.show(state);
             }
             QueueOutcome::Ask(id, message) => {
@@ -122,16 +122,20 @@ impl Dispatcher {
                 self.last_message.replace(Some((id, message.into())));
                 self.worker.submit(self.requests(false));
             }
-            QueueOutcome::Fetch(download) => match downloads::need(&download) {
-                Status::Pending => {}
+            QueueOutcome::Fetch(download) => match downloads::need(&download, Waiter::Input) {
+                Status::Pending if !self.queue.borrow().can_be_overtaken() => {}
                 // A finished download that still leaves the file missing would otherwise be awaited for ever.
-                Status::Done | Status::Failed(_) => self.postpone(),
+                Status::Pending | Status::Done | Status::Failed(_) => self.postpone(),
             },
             QueueOutcome::Wait => {}
         }
     }
 
     fn show(self: &Rc<Self>, state: Rc<AppState>) {
+        // A render would make the address bar forget that the browser has made the entry for a page that is loading.
+        if self.shown.borrow().as_ref().is_some_and(|shown| Rc::ptr_eq(&shown.0, &state)) {
+            return;
+        }
         let is_first = self.shown.replace(Some(Store(state))).is_none();
         let render = self.render.borrow().clone();
         if is_first {
@@ -152,7 +156,8 @@ impl Dispatcher {
     }
 
     fn follow_downloads(self: &Rc<Self>) {
-        if self.is_downloading.get() {
+        if self.is_downloading.get() || self.queue.borrow().has_postponed() {
+            self.queue.borrow_mut().resume();
             self.run();
         }
         let shown = self.shown.borrow().clone();

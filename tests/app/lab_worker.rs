@@ -154,8 +154,9 @@ fn open(address: &str) -> Request {
 fn new_address_replaces_one_that_waits_for_the_worker() {
     let mut queue = InputQueue::new(|| at("#/"));
     queue.push(open("#/lab/whole"));
-    assert!(awaits_worker(&mut queue));
+    assert!(awaits_worker(&mut queue) && queue.can_be_overtaken() && queue.postpone());
     queue.push(open("#/lesson/course-problem/0"));
+    queue.resume();
     assert!(matches!(queue.run(false), QueueOutcome::Show(state) if state.page.lesson().is_some()));
 }
 
@@ -166,9 +167,7 @@ fn failed_download_holds_up_no_later_input_and_can_be_retried() {
     queue.push(Playback::Step.into());
     assert!(awaits_worker(&mut queue) && queue.postpone());
     assert!(matches!(queue.run(false), QueueOutcome::Show(state) if world(&state).in_flight().len() == 3));
-    for request in queue.take_postponed() {
-        queue.push(request);
-    }
+    queue.resume();
     assert!(serve(&mut queue).0.page.is_lab());
 }
 
@@ -177,12 +176,23 @@ fn new_address_cancels_only_what_was_meant_for_the_old_page() {
     let text = LabStage::Whole.solution().into();
     let import = Request::from(Transfer::ImportFile { name: "mine.rhai".into(), text });
     let mut queue = InputQueue::new(|| at("#/sandbox"));
-    for request in [open("#/lab/whole"), import.clone()] {
+    for request in [open("#/lab/whole"), import] {
         queue.push(request);
         assert!(awaits_worker(&mut queue) && queue.postpone());
     }
     assert_eq!(queue.postponed_address().as_deref(), Some("#/lab/whole"));
     queue.push(open("#/lesson/course-problem/0"));
     assert_eq!(queue.postponed_address(), None);
-    assert_eq!(queue.take_postponed(), [import]);
+    queue.resume();
+    assert!(serve(&mut queue).0.page.is_lab());
+}
+
+#[test]
+fn address_that_waits_never_follows_a_later_one() {
+    let mut queue = InputQueue::new(|| at("#/"));
+    queue.push(open("#/lab/whole"));
+    queue.push(open("#/lesson/course-problem/0"));
+    assert!(awaits_worker(&mut queue) && queue.postpone());
+    queue.resume();
+    assert!(serve(&mut queue).0.page.lesson().is_some());
 }

@@ -4,7 +4,7 @@
 //! `protocol::script::remote` and `text::content` explain how a change is attempted.
 
 use crate::lecture::LectureAction;
-use crate::{AppState, LabAction, Navigation, Page, Request, Section, Transfer};
+use crate::{AppState, LabAction, Navigation, Page, PreferenceChange, Request, Section, Transfer};
 use lesson::Answer;
 use lesson::construction::Construction;
 use protocol::script::remote::{Missing, Results};
@@ -25,9 +25,7 @@ pub struct InputQueue {
     /// The id of the last message to the worker.
     id: u32,
     is_worker_busy: bool,
-    /// Whether the first request waits for a download.
-    is_downloading: bool,
-    /// The requests whose downloads have failed.
+    /// The requests that lack a download, and let the others go first.
     postponed: Vec<Request>,
 }
 
@@ -63,23 +61,17 @@ impl InputQueue {
             has_asked: false,
             id: 0,
             is_worker_busy: false,
-            is_downloading: false,
             postponed: Vec::new(),
         }
     }
 
-    /// Adds a request. An edit replaces a waiting one, so that typing never falls behind. Likewise, a new
-    /// address replaces one that waits for a download.
+    /// Adds a request. An edit replaces a waiting one, so that typing never falls behind.
     pub fn push(&mut self, request: Request) {
         let is_edit = |request: &Request| matches!(request, Request::Lab(LabAction::Edit(_)));
         if is_edit(&request) && self.requests.back().is_some_and(is_edit) {
             self.requests.pop_back();
         }
-        let is_navigation = |request: &Request| matches!(request, Request::Navigation(_));
-        if is_navigation(&request) {
-            self.postponed.retain(applies_to_every_page);
-            self.requests.pop_front_if(|first| self.is_downloading && is_navigation(first));
-        }
+        self.postponed.retain(|earlier| !cancels(&request, earlier));
         self.requests.push_back(request);
     }
 
@@ -101,17 +93,34 @@ impl InputQueue {
         }
     }
 
-    /// Sets the first request aside, because its download has failed. Returns false if there is no state to go on with.
+    /// Whether later input may overtake the first request during its download. The user goes on working in the page that
+    /// is on screen, and that input must not reach the next page.
+    pub fn can_be_overtaken(&self) -> bool {
+        let is_aside = |first| matches!(first, &Request::Navigation(_)) || applies_to_every_page(first);
+        self.state.is_some() && self.requests.front().is_some_and(is_aside)
+    }
+
+    /// Sets the first request aside, because it lacks a download. Returns false if there is no state to go on with.
     pub fn postpone(&mut self) -> bool {
         if self.state.is_some() {
-            self.postponed.extend(self.requests.pop_front());
+            let first = self.requests.pop_front();
+            self.postponed
+                .extend(first.filter(|first| !self.requests.iter().any(|later| cancels(later, first))));
         }
         self.state.is_some()
     }
 
-    /// Removes and returns the requests that were set aside.
-    pub fn take_postponed(&mut self) -> Vec<Request> {
-        std::mem::take(&mut self.postponed)
+    pub fn has_postponed(&self) -> bool {
+        !self.postponed.is_empty()
+    }
+
+    /// Queues the requests that were set aside again.
+    pub fn resume(&mut self) {
+        self.requests.extend(self.postponed.drain(..));
+    }
+
+    pub fn cancel_postponed(&mut self) {
+        self.postponed.clear();
     }
 
     /// The address of the page that could not be opened.
@@ -125,7 +134,6 @@ impl InputQueue {
 
     /// Handles the waiting requests, as far as that is possible. `has_worker` says whether the worker's module has arrived.
     pub fn run(&mut self, has_worker: bool) -> QueueOutcome {
-        self.is_downloading = false;
         while !self.is_worker_busy {
             if let Some(state) = self.state.as_ref().filter(|_| self.requests.is_empty()) {
                 return QueueOutcome::Show(Rc::clone(state));
@@ -143,7 +151,6 @@ impl InputQueue {
             };
             // The language is the one thing that an attempt changes outside its copy.
             set_language(language);
-            self.is_downloading = true;
             return QueueOutcome::Fetch(download);
         }
         QueueOutcome::Wait
@@ -191,7 +198,18 @@ impl InputQueue {
     }
 }
 
-/// Any other request would be retried on a page that it was not meant for.
+/// Whether a request makes an earlier one pointless, or would give it another meaning.
+fn cancels(later: &Request, earlier: &Request) -> bool {
+    let is_language = |request| matches!(request, &Request::Preference(PreferenceChange::Language(..)));
+    match (later, earlier) {
+        (Request::Navigation(_), _) => !applies_to_every_page(earlier),
+        (Request::Transfer(Transfer::Stored(one, _)), Request::Transfer(Transfer::Stored(other, _))) => {
+            one == other
+        }
+        _ => is_language(later) && is_language(earlier),
+    }
+}
+
 fn applies_to_every_page(request: &Request) -> bool {
     matches!(
         request,

@@ -8,7 +8,7 @@ use super::{document, dom, network, window};
 use app::Download;
 use gloo_events::EventListener;
 use std::cell::RefCell;
-use std::collections::BTreeMap;
+use std::collections::{BTreeMap, BTreeSet};
 use std::rc::Rc;
 use text::content;
 use wasm_bindgen_futures::spawn_local;
@@ -46,10 +46,19 @@ enum Part {
     Worker(Option<worker_module::Addresses>),
 }
 
+/// What the user has asked for, and is waiting for a download.
+#[derive(Clone, Copy, PartialEq, Eq, PartialOrd, Ord)]
+pub enum Waiter {
+    /// A request to the reducer.
+    Input,
+    /// A search or an export.
+    Tool,
+}
+
 struct Transfer {
     status: Status,
-    /// Whether the user is waiting. Other failures are not reported, and are retried on demand.
-    is_needed: bool,
+    /// A failure that nothing waits for is not reported, and is retried on demand.
+    waiters: BTreeSet<Waiter>,
 }
 
 thread_local! {
@@ -63,14 +72,29 @@ thread_local! {
 }
 
 /// Starts a download unless it has been tried, and returns how it stands.
-pub fn need(download: &Download) -> Status {
+pub fn need(download: &Download, waiter: Waiter) -> Status {
+    announcing(|| request(download, &[waiter].into()))
+}
+
+/// Notes that this waits for no download any more.
+pub fn release(waiter: Waiter) {
+    announcing(|| {
+        TRANSFERS.with_borrow_mut(|transfers| {
+            for transfer in transfers.values_mut() {
+                transfer.waiters.remove(&waiter);
+            }
+        });
+    });
+}
+
+fn announcing<T>(change: impl FnOnce() -> T) -> T {
     let before = status();
-    let own = request(download, true);
+    let result = change();
     if status() != before {
         // The caller may be rendering.
         spawn_local(async { announce() });
     }
-    own
+    result
 }
 
 /// The worker's module, once it has arrived.
@@ -81,7 +105,7 @@ pub fn worker() -> Option<Rc<WorkerModule>> {
 /// The worst status among the downloads that the user is waiting for.
 pub fn status() -> Status {
     TRANSFERS.with_borrow(|transfers| {
-        let needed = transfers.values().filter(|transfer| transfer.is_needed);
+        let needed = transfers.values().filter(|transfer| !transfer.waiters.is_empty());
         needed.map(|transfer| transfer.status).max().unwrap_or(Status::Done)
     })
 }
@@ -92,8 +116,8 @@ pub fn watch(on_change: impl Fn() + 'static) -> EventListener {
 }
 
 pub fn retry() {
-    for part in take_failed() {
-        start(part, true);
+    for (part, waiters) in take_failed() {
+        start(part, &waiters);
     }
     announce();
 }
@@ -112,9 +136,10 @@ pub fn prefetch() {
     let groups = RefCell::new(vec![paths(&mut content::files()), Download::Worker, own_language]);
     let advance = move || {
         let mut groups = groups.borrow_mut();
-        while groups.pop_if(|group| request(group, false) != Status::Pending || awaits_build(group)).is_some()
-        {
-        }
+        while groups
+            .pop_if(|group| request(group, &BTreeSet::new()) != Status::Pending || awaits_build(group))
+            .is_some()
+        {}
         document::set_root_attr("data-downloaded", groups.is_empty().then_some(""));
     };
     advance();
@@ -124,7 +149,7 @@ pub fn prefetch() {
 /// Switches to the worker's module that `cargo xtask serve` has just built.
 pub fn follow_new_worker() {
     let unbuilt = TRANSFERS.with_borrow_mut(|transfers| transfers.remove(&Part::Worker(None)));
-    request(&Download::Worker, unbuilt.is_some_and(|transfer| transfer.is_needed));
+    request(&Download::Worker, &unbuilt.map_or_default(|transfer| transfer.waiters));
 }
 
 /// Whether `cargo xtask serve` has yet to build this.
@@ -132,12 +157,12 @@ pub fn awaits_build(download: &Download) -> bool {
     *download == Download::Worker && worker_module::addresses().is_none()
 }
 
-fn request(download: &Download, is_needed: bool) -> Status {
+fn request(download: &Download, waiters: &BTreeSet<Waiter>) -> Status {
     let parts = match download {
         Download::Content(paths) => paths.iter().map(|path| part_with(path)).collect(),
         Download::Worker => vec![Part::Worker(worker_module::addresses())],
     };
-    parts.into_iter().map(|part| start(part, is_needed)).max().unwrap_or(Status::Done)
+    parts.into_iter().map(|part| start(part, waiters)).max().unwrap_or(Status::Done)
 }
 
 fn part_with(path: &'static str) -> Part {
@@ -147,16 +172,17 @@ fn part_with(path: &'static str) -> Part {
     })
 }
 
-fn start(part: Part, is_needed: bool) -> Status {
+fn start(part: Part, waiters: &BTreeSet<Waiter>) -> Status {
     TRANSFERS.with_borrow_mut(|transfers| {
         if let Some(transfer) = transfers.get_mut(&part) {
-            let has_failed_unnoticed = matches!(transfer.status, Status::Failed(_)) && !transfer.is_needed;
-            if !(is_needed && has_failed_unnoticed) {
-                transfer.is_needed |= is_needed;
+            let has_failed_unnoticed =
+                matches!(transfer.status, Status::Failed(_)) && transfer.waiters.is_empty();
+            if waiters.is_empty() || !has_failed_unnoticed {
+                transfer.waiters.extend(waiters);
                 return transfer.status;
             }
         }
-        transfers.insert(part.clone(), Transfer { status: Status::Pending, is_needed });
+        transfers.insert(part.clone(), Transfer { status: Status::Pending, waiters: waiters.clone() });
         if part != Part::Worker(None) {
             spawn_local(finish(part));
         }
@@ -189,14 +215,12 @@ async fn fetch(part: &Part) -> Result<(), Failure> {
     Ok(())
 }
 
-/// Marks the failures that the user has seen as unnoticed again, and returns their parts.
-fn take_failed() -> Vec<Part> {
+/// Marks all failures as unnoticed again, and returns their parts and waiters.
+fn take_failed() -> Vec<(Part, BTreeSet<Waiter>)> {
     TRANSFERS.with_borrow_mut(|transfers| {
         let failed =
             transfers.iter_mut().filter(|(_, transfer)| matches!(transfer.status, Status::Failed(_)));
-        failed
-            .filter_map(|(part, transfer)| std::mem::take(&mut transfer.is_needed).then(|| part.clone()))
-            .collect()
+        failed.map(|(part, transfer)| (part.clone(), std::mem::take(&mut transfer.waiters))).collect()
     })
 }
 

@@ -4,7 +4,7 @@
 //! A search has its own worker, so that cancelling it, or finishing a large one, frees its memory. If a worker crashes,
 //! the page reports it and keeps the run.
 
-use super::downloads;
+use super::downloads::{self, Waiter};
 use super::worker_module::{Runner, WorkerModule};
 use app::Download;
 use gloo_events::EventListener;
@@ -137,7 +137,7 @@ impl WorkerHandle {
             }
         }
         if !state.queue.is_empty() && downloads::worker().is_none() {
-            downloads::need(&Download::Worker);
+            downloads::need(&Download::Worker, Waiter::Tool);
         }
         drop(state);
         self.proceed();

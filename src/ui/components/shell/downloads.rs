@@ -27,13 +27,13 @@ pub fn DownloadNotice() -> Html {
             </div>
         }
     };
-    let (retry, reload) = (dispatch.clone(), dispatch.clone());
+    let reload = dispatch.clone();
     let waiting =
         if downloads::awaits_build(&Download::Worker) { "download-unbuilt" } else { "download-pending" };
     html! {
         <>
             if *status == Status::Failed(Failure::Unreachable) {
-                { failure("download-failed", "tools-again", Callback::from(move |_| retry.retry_downloads())) }
+                { failure("download-failed", "tools-again", Callback::from(|_| downloads::retry())) }
             } else if *status == Status::Failed(Failure::Replaced) {
                 { failure("download-replaced", "download-reload", Callback::from(move |_| reload.reload())) }
             }

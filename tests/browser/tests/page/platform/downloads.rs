@@ -8,7 +8,11 @@ use std::path::PathBuf;
 use tempfile::TempDir;
 
 const LESSON: &str = "/#/lesson/course-adoption/0";
-const NOTICE: &str = "[...document.querySelectorAll('.problem')].map(it => it.textContent).join('')";
+const NOTICE: &str =
+    "[...document.querySelectorAll('.problem, .downloading')].map(it => it.textContent).join('')";
+/// Delays all downloads until `release()`.
+const HOLD: &str = "void ((real, released) => window.fetch = (...request) => released.then(() => real(...request)))\
+    (fetch, new Promise(release => window.release = release))";
 const DISCONNECT: &str =
     "void (window.realFetch = fetch, window.fetch = () => Promise.reject(new TypeError()))";
 
@@ -97,6 +101,40 @@ async fn failed_part_is_reported_and_can_be_retried() -> Result<()> {
             .await?;
     }
     Ok(())
+}
+
+#[tokio::test]
+async fn page_stays_usable_while_the_next_one_loads() -> Result<()> {
+    let host = PartialHost::at_lesson().await?;
+    host.restore()?;
+    host.session.evaluate(HOLD).await?;
+    host.session.evaluate("void (location.hash = '#/lesson/pmmc-store/0')").await?;
+    host.wait_for_notice("Loading").await?;
+    host.step().await?;
+    host.session.evaluate("release()").await?;
+    host.session.wait_until(&format!("location.hash.includes('pmmc-store/0') && {NOTICE} === ''")).await
+}
+
+#[tokio::test]
+async fn going_back_ends_the_wait() -> Result<()> {
+    let host = PartialHost::at_lesson().await?;
+    host.session.evaluate(HOLD).await?;
+    host.session.evaluate("void (location.hash = '#/lab/promise')").await?;
+    host.wait_for_notice("Loading").await?;
+    host.session.client.back().await?;
+    host.session.wait_until(&format!("{NOTICE} === ''")).await
+}
+
+#[tokio::test]
+async fn link_works_again_after_its_failure_is_dismissed() -> Result<()> {
+    let host = PartialHost::at_lesson().await?;
+    host.session.evaluate("void (location.hash = '#/lab/promise')").await?;
+    host.wait_for_notice("has been updated").await?;
+    host.session.evaluate("document.querySelector('.bars .problem .icon').click()").await?;
+    host.session.wait_until("location.hash.includes('course-adoption')").await?;
+    host.restore()?;
+    host.session.evaluate("void (location.hash = '#/lab/promise')").await?;
+    host.session.wait_for("source-editor").await.map(drop)
 }
 
 #[tokio::test]
