@@ -1,7 +1,7 @@
 //! Keeps the URL and the application state synchronized.
 
 use super::focus::leave_field;
-use crate::ui::platform::{url, window};
+use crate::ui::platform::{dom, url, window};
 use crate::ui::store::Dispatch;
 use crate::ui::titles::HistoryEntry;
 use app::{AppState, LocaleSource, Navigation, PreferenceChange, Problem, Request, Route, WhatIfAction};
@@ -56,7 +56,7 @@ fn listen(
     bar: Rc<RefCell<AddressBar>>,
     dispatch: Dispatch,
     render: UseForceUpdateHandle,
-) -> [EventListener; 2] {
+) -> [EventListener; 3] {
     let on_traversal = {
         let bar = Rc::clone(&bar);
         let dispatch = dispatch.clone();
@@ -66,6 +66,15 @@ fn listen(
                 Detour::Open(_) => dispatch.dispatch(WhatIfAction::Leave),
                 Detour::Closing(_) => render.force_update(),
                 Detour::None | Detour::Closed => {}
+            }
+        }
+    };
+    let on_click = {
+        let bar = Rc::clone(&bar);
+        // Once the browser has followed the link, Back would lead to a stale address.
+        move |event: &Event| {
+            if dom::is_within(event, "a[href]") {
+                bar.borrow_mut().flush();
             }
         }
     };
@@ -79,6 +88,7 @@ fn listen(
     [
         EventListener::new(&window(), "popstate", on_traversal),
         EventListener::new(&window(), "hashchange", on_change),
+        EventListener::new(&window(), "click", on_click),
     ]
 }
 

@@ -118,6 +118,20 @@ async fn delayed_url_update_does_not_undo_navigation() -> Result<()> {
 }
 
 #[tokio::test]
+async fn link_right_after_a_step_keeps_that_step_in_the_history() -> Result<()> {
+    visit("#/lesson/two-proposers/0", async |page| {
+        let script = "const done = arguments[0];
+            document.body.dispatchEvent(new KeyboardEvent('keydown', { key: 'ArrowRight', bubbles: true }));
+            setTimeout(() => done(document.querySelector('a.brand').click()), 50);";
+        page.client.execute_async(script, Vec::new()).await?;
+        page.wait_for_hash("#/").await?;
+        page.client.back().await?;
+        page.wait_for_hash("#/lesson/two-proposers/1").await
+    })
+    .await
+}
+
+#[tokio::test]
 async fn exploring_starts_and_ends_at_the_lesson_step() -> Result<()> {
     visit("#/lesson/two-proposers/12", async |page| {
         let status = page.status().await?;
