@@ -90,7 +90,7 @@ fn ensure_port_is_free(port: u16) -> Result<()> {
 
 /// The crates form a chain, which often keeps only one core busy. The server is built in the time that the page leaves.
 fn build_page_and_server(workspace: &Workspace, server: Program, builds: Builds) -> Result<()> {
-    let minutes = if builds == Builds::Optimized { 10 } else { 3 };
+    let minutes = if builds == Builds::Optimized { 10 } else { 4 };
     println!(
         "Building the page and its server. That takes about {minutes} minutes on two cores, the first time only."
     );

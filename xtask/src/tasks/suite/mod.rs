@@ -182,7 +182,7 @@ fn prepare(suite: &Suite, stages: &[&Stage]) -> Result<()> {
     let names: Vec<&str> = stages.iter().map(|stage| stage.name).collect();
     println!("Stages: {}.", names.join(", "));
     if suite.options.only.is_empty() && stages.iter().all(|stage| stage.tier == Tier::Test) {
-        println!("The first run takes 10 to 20 minutes on two cores, most of it compiling.");
+        println!("The first run takes about 20 minutes on two cores, most of it compiling.");
     }
     if Caller::detect() == Caller::Terminal {
         for package in stages.iter().flat_map(|stage| stage.packages) {
