@@ -44,7 +44,7 @@ pub(crate) fn plan(target: &Target) -> Result<Result<Vec<PlannedBallot>, Obstacl
     plan_within(target, &mut { VoteTable::STATES_MAX })
 }
 
-/// Like [`plan`], but gives up after `budget` tables, and subtracts those that it visits.
+/// Like `plan`, but gives up after `budget` tables, and subtracts those that it visits.
 pub fn plan_within(
     target: &Target,
     budget: &mut u32,
