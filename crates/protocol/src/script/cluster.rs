@@ -85,7 +85,7 @@ impl Config {
         Config { size: self.size, ..other.clone() }
     }
 
-    /// Returns the cluster with code that keeps no history, if this code does. See [`Program::without_history`].
+    /// Returns the cluster with code that keeps no history, if this code does.
     pub fn without_history(&self) -> Option<Self> {
         Some(Config { program: Rc::new(self.program.without_history()?), ..self.clone() })
     }
