@@ -11,6 +11,9 @@ pub const WORKSPACE: &[&str] = &["--workspace", "--no-default-features"];
 /// With [`WORKSPACE`], this selects all code for the host.
 pub const ALL_TARGETS: &[&str] = &["--all-targets", "--features=xtask/tasks,xtask/class,xtask/page"];
 
+/// The targets whose tests need no browser.
+const TARGETS: &[&str] = &["--lib", "--bin=paxoscope", "--test=paxos", "--test=all", "--test=command_line"];
+
 /// The names of the slow searches and sweeps end with this. `cargo xtask test` leaves them to `cargo xtask ci`.
 const SLOW: &str = "_in_ci";
 
@@ -48,8 +51,6 @@ pub fn tested_command(suite: &Suite) -> Result<Command> {
 }
 
 pub fn unit(suite: &mut Suite) -> Result<()> {
-    const TARGETS: &[&str] =
-        &["--lib", "--bin=paxoscope", "--test=paxos", "--test=all", "--test=command_line"];
     println!("{}", suite.seeds);
     let soak_tests = suite.options.full.then_some("--include-ignored");
     suite.count_part(&mut suite.workspace.cargo(&["test", "--package=xtask", "--features=tasks"]))?;
@@ -64,7 +65,7 @@ pub fn unit(suite: &mut Suite) -> Result<()> {
 
 /// Starts the [`SLOW`] tests at a low priority. These tests then use the time in which the browsers wait for their next frame.
 pub fn start_slow(suite: &mut Suite) {
-    let mut command = with_low_priority(tests(suite, &["--lib", "--test=all"]));
+    let mut command = with_low_priority(tests(suite, TARGETS));
     suite.slow_tests = Some(Running::start(command.arg(SLOW)));
 }
 
