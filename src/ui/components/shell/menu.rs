@@ -103,15 +103,21 @@ fn language_choice(dispatch: &Dispatch) -> Html {
     let dispatch = dispatch.clone();
     let onchange = Callback::from(move |event: Event| {
         let select: HtmlSelectElement = event.target_unchecked_into();
-        dispatch.dispatch(PreferenceChange::Language(select.value(), LocaleSource::Person));
+        let tag = select.value();
+        // The language may fail to download.
+        select.set_value(current_language());
+        dispatch.dispatch(PreferenceChange::Language(tag, LocaleSource::Person));
     });
     html! {
         <span class="languages">
             { icon("language") }
             <select aria-label={localized_attr("nav-language")} {onchange}>
-                for language in languages() {
-                    <option value={language.tag} lang={language.tag} selected={language.tag == current_language()}>{ language.name }</option>
-                }
+                // An option that has once been chosen ignores `selected`, so each language gets new ones.
+                <key={current_language()}>
+                    for language in languages() {
+                        <option value={language.tag} lang={language.tag} selected={language.tag == current_language()}>{ language.name }</option>
+                    }
+                </>
             </select>
         </span>
     }

@@ -104,6 +104,22 @@ async fn failed_part_is_reported_and_can_be_retried() -> Result<()> {
 }
 
 #[tokio::test]
+async fn menu_shows_a_language_only_once_it_has_loaded() -> Result<()> {
+    const MENU: &str = "document.querySelector('.languages select')";
+    let host = PartialHost::at_lesson().await?;
+    host.session.evaluate(DISCONNECT).await?;
+    let choose =
+        format!("void ({MENU}.value = 'de', {MENU}.dispatchEvent(new Event('change', {{ bubbles: true }})))");
+    host.session.evaluate(&choose).await?;
+    host.wait_for_notice("did not load").await?;
+    assert_eq!(host.session.evaluate(&format!("{MENU}.value")).await?, "en");
+    host.restore()?;
+    host.session.evaluate("void (window.fetch = realFetch)").await?;
+    host.session.click("button", "Try again").await?;
+    host.session.wait_until(&format!("{MENU}.value === 'de'")).await
+}
+
+#[tokio::test]
 async fn page_stays_usable_while_the_next_one_loads() -> Result<()> {
     let host = PartialHost::at_lesson().await?;
     host.restore()?;
