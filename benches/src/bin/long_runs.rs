@@ -1,7 +1,8 @@
-//! Time and peak memory for playing and exporting long runs. Each measurement has its own process.
+//! Time and peak memory for playing and exporting long runs. Each run has its own process.
 #![expect(clippy::disallowed_methods, reason = "a measurement reads the clock")]
 
 use anyhow::{Context, Result, ensure};
+use paxoscope::lesson;
 use paxoscope::share::{Run, parse_cluster, stream_itf, write_file};
 use paxoscope::sim::{History, Schedule};
 use paxoscope::text::Terms;
@@ -21,6 +22,21 @@ fn main() -> Result<()> {
             "a measurement failed"
         );
     }
+    [30, 300].into_iter().try_for_each(measure_script)
+}
+
+/// Times a lesson in which all requests wait at the leader, which proposes the newest first and executes none.
+fn measure_script(requests: u32) -> Result<()> {
+    let mut lines = vec!["S1 prepares\ndeliver all until quiet".to_owned()];
+    lines.extend((0..requests).map(|number| format!("S1 wants v{number}")));
+    lines.extend((0..requests).rev().map(|number| format!("S1 proposes v{number}\ndeliver all until quiet")));
+    let script = lines.join("\n");
+    let source = format!(
+        "---\ntitle: Queue\nprotocol: textbook-multi-paxos\n---\n## Run\nText.\n```run\n{script}\n```"
+    );
+    let start = Instant::now();
+    lesson::run(&lesson::parse_current("queue", &source)?)?;
+    println!("A script with {requests} waiting requests: {:.3} s", start.elapsed().as_secs_f64());
     Ok(())
 }
 

@@ -28,7 +28,7 @@ pub enum Subject {
     Simulator,
     /// Steps per second for 3,000 requests from three clients
     MultiPaxos,
-    /// Time and memory for 10,000 and 100,000 steps
+    /// Time and memory for 10,000 and 100,000 steps, and the time of a long script
     LongRuns,
     /// Time and memory for 1,000 and 100,000 timed elections
     Elections,

@@ -53,22 +53,19 @@ pub(super) fn find(
     let adopts = about == About::Propose && cluster.proposes_adopted_commands();
     let is_of_kind = |act: &Act| about.matches_act(*act) || adopts && About::Resend.matches_act(*act);
     let acts: Vec<Act> = world.acts(node).into_iter().filter(is_of_kind).collect();
-    let has_name = |act: &&Act| request_name(world, node, **act).as_deref() == Some(request);
+    let text = |act| request_text(world, node, act);
     // A generated command such as `A` can also be named by its operation.
     let operation = |act| {
         let command = world.node(node).act_value(world.setup(), node, act)?;
         cluster.written_operation(&command).map(str::to_owned)
     };
-    let has_operation =
-        |act: &&Act| name_among_equals(world, node, **act, operation).as_deref() == Some(request);
     let mut args = vec![("node", notation.setup.name(node).into()), ("request", request.into())];
-    match acts.iter().find(has_name).or_else(|| acts.iter().find(has_operation)) {
-        Some(act) => Ok(Event::Act(node, *act)),
+    match named(&acts, text).chain(named(&acts, operation)).find(|(_, name)| name == request) {
+        Some((act, _)) => Ok(Event::Act(node, act)),
         None if world.is_down(node) => Err(say("refused-node-is-down", &[])),
         None if acts.is_empty() => Err(say(failed_condition(world, node, about, request), &args)),
         None => {
-            let names: Vec<String> =
-                acts.into_iter().filter_map(|act| request_name(world, node, act)).collect();
+            let names: Vec<String> = named(&acts, text).map(|(_, name)| name).collect();
             args.push(("values", names.join(", ").into()));
             Err(say("lesson-no-such-step", &args))
         }
@@ -109,24 +106,25 @@ fn failed_condition(world: &World, node: NodeId, about: About, request: &str) ->
 
 /// Names the request of a local step.
 pub(super) fn request_name(world: &World, node: NodeId, act: Act) -> Option<String> {
-    let text = |act| Some(world.node(node).act_value(world.setup(), node, act)?.to_string());
-    name_among_equals(world, node, act, text)
+    let text = |act| request_text(world, node, act);
+    let offered = named(&world.acts(node), text).find(|(other, _)| *other == act);
+    offered.map(|(_, name)| name).or_else(|| text(act))
 }
 
-/// Of several steps of a kind with the same text, the later ones get an ordinal.
-fn name_among_equals(
-    world: &World,
-    node: NodeId,
-    act: Act,
-    text_of: impl Fn(Act) -> Option<String>,
-) -> Option<String> {
-    let text = text_of(act)?;
-    let is_alike = |other: &Act| {
-        std::mem::discriminant(other) == std::mem::discriminant(&act)
-            && text_of(*other).as_ref() == Some(&text)
-    };
-    Some(match world.acts(node).into_iter().filter(is_alike).position(|other| other == act) {
-        None | Some(0) => text,
-        Some(earlier) => format!("{} {text}", pattern::format_ordinal(earlier + 1)),
+fn request_text(world: &World, node: NodeId, act: Act) -> Option<String> {
+    Some(world.node(node).act_value(world.setup(), node, act)?.to_string())
+}
+
+/// Names each step by its text. Of several steps of a kind with the same text, the later ones get an ordinal.
+fn named(acts: &[Act], text_of: impl Fn(Act) -> Option<String>) -> impl Iterator<Item = (Act, String)> {
+    let mut seen = Vec::new();
+    acts.iter().filter_map(move |&act| {
+        let text = text_of(act)?;
+        let likeness = (std::mem::discriminant(&act), text.clone());
+        let earlier = seen.iter().filter(|other| **other == likeness).count();
+        seen.push(likeness);
+        let name =
+            if earlier == 0 { text } else { format!("{} {text}", pattern::format_ordinal(earlier + 1)) };
+        Some((act, name))
     })
 }

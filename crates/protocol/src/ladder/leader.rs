@@ -3,7 +3,8 @@
 
 use super::{Accepted, Context, Message, Out, Request, Rule, Server};
 use crate::saturating_u32;
-use crate::{Ballot, NodeId, NodeState, Observation, Proposal, Slots};
+use crate::{Ballot, NodeId, NodeState, Observation, Proposal, Slots, Value};
+use std::collections::BTreeSet;
 
 impl Server {
     /// Phase 1a: promises one of this server's own rounds, and asks the others to do the same (slide 55).
@@ -130,9 +131,12 @@ impl Server {
 
     /// The pending requests that have no slot yet.
     pub(super) fn unordered(&self) -> Vec<Request> {
-        let open = || (self.done + 1..=self.accepted.highest()).filter_map(|slot| self.accepted.get(slot));
-        let has_slot = |request: &Request| open().any(|vote| vote.request.value == request.value);
-        self.pending.iter().filter(|request| !has_slot(request)).cloned().collect()
+        if self.pending.is_empty() {
+            return Vec::new();
+        }
+        let open = (self.done + 1..=self.accepted.highest()).filter_map(|slot| self.accepted.get(slot));
+        let ordered: BTreeSet<&Value> = open.map(|vote| &vote.request.value).collect();
+        self.pending.iter().filter(|request| !ordered.contains(&request.value)).cloned().collect()
     }
 
     /// Phase 2a for a reported command (slide 76).
