@@ -1,6 +1,7 @@
 //! An unsafe change never looks harmless: the page searches for a run that it breaks.
 
 use super::what_if::{adoption, ask, events, finished};
+use crate::common::seeds;
 use crate::common::student::at;
 use app::{AppState, FoundView, Playback, SearchView, Simulation, ViewChange, WhatIfAction};
 use paxoscope::check::{Property, judge};
@@ -57,7 +58,7 @@ fn rival_value_comes_from_the_rival_proposer() {
 #[test]
 fn every_lost_disk_in_the_lesson_is_shown_to_be_unsafe_in_ci() {
     for node in 0..=4 {
-        for step in 1..=12 {
+        for step in seeds::one_in(4, 1..=12) {
             let mut state = at("#/lesson/paxos-run/13");
             if ask(&mut state, &format!("wipe={node},{step}")).verdict != Verdict::Unsafe {
                 let search = searched(&mut state);

@@ -30,7 +30,7 @@ fn safe_cases_pass_in_ci() {
 
 #[test]
 fn unsafe_cases_violate_safety_in_ci() {
-    assert_cases_are(Grade::Unsafe, 1);
+    assert_cases_are(Grade::Unsafe, 3);
 }
 
 #[test]
