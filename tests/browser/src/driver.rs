@@ -172,7 +172,7 @@ pub(crate) struct Driver {
     pub port: u16,
     /// The output of the driver and its browser.
     pub lines: Arc<Mutex<Vec<String>>>,
-    /// The tab that holds the compiled module between tests (see [`crate::warm`]).
+    /// The tab that holds the compiled modules between tests (see [`crate::warm`]).
     pub module_tab: Option<WindowHandle>,
     process: Child,
     session: Option<RunningSession>,
