@@ -112,12 +112,11 @@ fn language_choice(dispatch: &Dispatch) -> Html {
         <span class="languages">
             { icon("language") }
             <select aria-label={localized_attr("nav-language")} {onchange}>
-                // An option that has once been chosen ignores `selected`, so each language gets new ones.
-                <key={current_language()}>
-                    for language in languages() {
-                        <option value={language.tag} lang={language.tag} selected={language.tag == current_language()}>{ language.name }</option>
-                    }
-                </>
+                for language in languages() {
+                    // An option that has once been chosen ignores `selected`, so the keys replace them all.
+                    <option key={format!("{} in {}", language.tag, current_language())} value={language.tag} lang={language.tag}
+                        selected={language.tag == current_language()}>{ language.name }</option>
+                }
             </select>
         </span>
     }
