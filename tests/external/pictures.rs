@@ -157,32 +157,24 @@ fn compile(folder: &Path, name: &str, document: &str) -> Result<()> {
     }
 }
 
-/// A Node script that parses each file and compares Mermaid's result with the written text. Mermaid's sanitizer needs a
-/// browser, so it is stubbed out and the parser sees hostile text unchanged.
-const READER: &str = r"
+/// A Node script that renders each file, and compares the labels that Mermaid draws with the written ones.
+const READER: &str = r#"
 const [module, ...files] = process.argv.slice(1);
-const { default: purify } = await import(new URL('../../dompurify/dist/purify.es.mjs', module));
-Object.assign(purify, { sanitize: text => text, addHook: () => {} });
 const { default: mermaid } = await import(module);
 const { readFileSync } = await import('node:fs');
-mermaid.initialize({ startOnLoad: false });
-const written = text => text.replace(/#(\d+);/g, (_, code) => String.fromCodePoint(code));
-const read = text => text.replace(/\u{fb02}°°(\d+)¶ß/gu, (_, code) => String.fromCodePoint(code));
+const { deepStrictEqual } = await import('node:assert');
+const entities = { lt: '<', gt: '>', amp: '&', quot: '"', apos: "'" };
+const decoded = text => text.replace(/&?#(\d+);|&(\w+);/g, (_, code, name) => entities[name] ?? String.fromCodePoint(code));
 for (const file of files) {
     const text = readFileSync(file, 'utf8');
-    await mermaid.parse(text);
-    const { db } = await mermaid.mermaidAPI.getDiagramFromText(text);
-    const lines = text.split('\n').map(line => /^ +(?:n\d|Note|title)[^:]*: (.*)$/.exec(line)).filter(Boolean);
-    const expected = lines.map(line => written(line[1]));
-    const messages = db.getMessages().map(message => message.message);
-    const found = [db.getDiagramTitle(), ...messages].map(read);
-    const wrong = expected.findIndex((line, index) => line.trim() !== found[index]?.trim());
-    if (wrong >= 0 || found.length !== expected.length) {
-        throw new Error(`${file}: written ${expected[wrong]}, read ${found[wrong]}; ${found.length} messages`);
-    }
+    const { svg, warnings } = await mermaid.render('diagram', text);
+    const labels = svg.matchAll(/<text class="(?:messageText|noteText|sequenceTitle)[^>]*>(.*?)<\/text>/g);
+    const drawn = [...labels].map(label => decoded(label[1].replace(/<\/?tspan[^>]*>/g, '')).trim());
+    const lines = text.matchAll(/^ +(?:n\d|Note|title)[^:]*: (.*)$/gm);
+    const written = [...lines].map(line => decoded(line[1]).trim());
+    deepStrictEqual([file, warnings, drawn.sort()], [file, [], written.sort()]);
 }
-console.log(`Mermaid reads ${files.length} diagrams`);
-";
+"#;
 
 #[test]
 #[ignore = "needs Mermaid"]

@@ -37,9 +37,9 @@ pub const AXE: NpmPackage = NpmPackage { name: "axe-core", version: versions::AX
 /// The slide framework of the example deck, as a browser module.
 pub const REVEAL: NpmPackage =
     NpmPackage { name: "reveal.js", version: versions::REVEAL, file: "dist/reveal.mjs" };
-/// The sequence diagram parser, as a module for Node.
+/// The renderer of sequence diagrams, as a module for Node.
 pub const MERMAID: NpmPackage =
-    NpmPackage { name: "mermaid", version: versions::MERMAID, file: "dist/mermaid.core.mjs" };
+    NpmPackage { name: "mermaid", version: versions::MERMAID, file: "dist/index.js" };
 
 /// Build settings that favour compile time. Each tool runs for only seconds, which never repays the minutes that
 /// an optimised build takes.
