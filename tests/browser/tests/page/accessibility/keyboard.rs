@@ -3,7 +3,7 @@
 use anyhow::{Result, bail, ensure};
 
 use crate::accessibility::modes::ROUTES;
-use crate::support::{Visit, visit};
+use crate::support::{Visit, sweep, visit};
 
 /// The name of the focused element, approximated from its markup.
 const NAME: &str = "(focused => {
@@ -62,7 +62,7 @@ const POINTER_ONLY: &str = "[...document.querySelectorAll('body *')]
 async fn every_clickable_element_is_keyboard_reachable() -> Result<()> {
     visit("#/", async |page| {
         page.evaluate("void (Element.prototype.requestFullscreen = undefined)").await?;
-        for route in ROUTES {
+        for route in sweep(ROUTES, 0) {
             page.open(&page.server.url(&format!("/{route}"))).await?;
             // Also cover a message in flight, and the panels and dialogs that have no route.
             for keys in [&["ArrowRight"][..], &["k"], &["?"], &["Escape", "l"], &["Escape", "a"], &["f"]] {

@@ -3,7 +3,7 @@
 use anyhow::{Result, ensure};
 use paxoscope_browser::{Pointer, Viewport};
 
-use crate::support::{PHONE, first_visit};
+use crate::support::{PHONE, first_visit, sweep};
 
 const DECKS: [&str; 5] = ["javed", "marshall", "helwer", "meling", "krishnamurthy"];
 
@@ -81,7 +81,7 @@ async fn every_german_slide_fits_a_projector() -> Result<()> {
     first_visit("#/constructions?lang=de", async |page| {
         page.set_viewport(Viewport { width: 1280, height: 720 }).await?;
         page.prefer_reduced_motion().await?;
-        for deck in DECKS {
+        for deck in sweep(DECKS, 0) {
             page.open(&page.server.url(&format!("/?present&{deck}#/build/{deck}?lang=de"))).await?;
             page.wait_until(
                 "document.documentElement.lang === 'de' && document.querySelector('.construction')",

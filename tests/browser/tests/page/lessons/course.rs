@@ -7,6 +7,7 @@ use crate::support::{PHONE, first_visit};
 use crate::views::overview::{LAPTOP, press, wait_for_text};
 
 #[tokio::test]
+#[ignore = "steps through every lesson; run it with `cargo xtask test --full`"]
 async fn skipping_through_the_course_on_a_phone_finishes_nothing() -> Result<()> {
     const STATE: &str = "[
         document.documentElement.scrollWidth <= innerWidth,

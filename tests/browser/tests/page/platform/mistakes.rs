@@ -6,7 +6,7 @@ use paxoscope::sim::MomentId;
 use serde_json::json;
 
 use crate::sharing::share::{drop_file, same_run};
-use crate::support::{Visit, visit};
+use crate::support::{Visit, sweep, visit};
 
 /// Invalid routes and their error messages.
 const INVALID_ROUTES: [(&str, &str); 16] = [
@@ -69,7 +69,7 @@ async fn invalid_url_shows_an_error_and_keeps_the_lesson() -> Result<()> {
 #[tokio::test]
 async fn invalid_initial_url_opens_home_with_an_error() -> Result<()> {
     visit("#/", async |page| {
-        for (route, message) in INVALID_ROUTES {
+        for (route, message) in sweep(INVALID_ROUTES, 0) {
             page.open(&page.server.url(&format!("/{route}"))).await?;
             page.wait_for_alert(message).await?;
             page.by_role("heading", "Paxos, one message at a time").await?;
