@@ -29,13 +29,15 @@ pub enum Erratum {
     ReusedSlots,
     /// Textbook Multi-Paxos: a leader counts the whole period of its grants, and asks again only when that has ended.
     LapsingLeases,
+    /// Paxos Made Moderately Complex: a replica that keeps `slot_in` but loses its log does not ask for the earlier slots.
+    ForgottenSlots,
 }
 
 /// The corrections under which a run is known to be recorded.
 #[derive(Clone, Copy, Debug, PartialEq, Eq, PartialOrd, Ord, VariantArray)]
 pub enum Corrections {
     Unmarked,
-    /// All but [`Erratum::ReusedSlots`] and [`Erratum::LapsingLeases`].
+    /// All but [`Erratum::ReusedSlots`], [`Erratum::LapsingLeases`] and [`Erratum::ForgottenSlots`].
     First,
     Second,
 }
@@ -59,6 +61,7 @@ impl Erratum {
             Erratum::LoggedReads => ("unlisted-reads", "log"),
             Erratum::ReusedSlots => ("learned-slots", "reused"),
             Erratum::LapsingLeases => ("lease-renewal", "late"),
+            Erratum::ForgottenSlots => ("forgotten-slots", "ignored"),
         }
     }
 
@@ -103,16 +106,9 @@ impl Setup {
     pub fn earlier_rules(&self, mark: Corrections) -> Vec<Setup> {
         let mut setups = vec![self.clone()];
         setups.extend(self.before_first_corrections().filter(|_| mark < Corrections::First));
-        if let Setup::Ladder(config) = self
-            && mark < Corrections::Second
-        {
-            let reused = config.keeps_learned().then_some(Erratum::ReusedSlots);
-            let lapsing = config.renews_leases().then_some(Erratum::LapsingLeases);
-            for erratum in reused.into_iter().chain(lapsing) {
-                let earlier: Vec<Setup> =
-                    setups.iter().filter_map(|setup| setup.with_erratum(erratum)).collect();
-                setups.extend(earlier);
-            }
+        for erratum in self.of_second_corrections().filter(|_| mark < Corrections::Second) {
+            let earlier: Vec<Setup> = setups.iter().filter_map(|setup| setup.with_erratum(erratum)).collect();
+            setups.extend(earlier);
         }
         setups.split_off(1)
     }
@@ -127,6 +123,17 @@ impl Setup {
     /// Whether the cluster has leases under [`Erratum::LapsingLeases`].
     pub fn has_lapsing_leases(&self) -> bool {
         matches!(self, Setup::Ladder(config) if self.cluster().has_leases() && !config.renews_leases())
+    }
+
+    /// The errata that would change this cluster.
+    fn of_second_corrections(&self) -> impl Iterator<Item = Erratum> {
+        let applies = move |erratum: &Erratum| match (self, erratum) {
+            (Setup::Ladder(config), Erratum::ReusedSlots) => config.keeps_learned(),
+            (Setup::Ladder(config), Erratum::LapsingLeases) => config.renews_leases(),
+            (Setup::Pmmc(config), Erratum::ForgottenSlots) => config.asks_for_forgotten_slots(),
+            _ => false,
+        };
+        Erratum::VARIANTS.iter().copied().filter(applies)
     }
 
     fn before_first_corrections(&self) -> Option<Setup> {

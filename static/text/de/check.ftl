@@ -267,6 +267,7 @@ erratum-remembered-start = Ein gelöschter Server erinnert sich an die erste Wah
 erratum-logged-reads = Lesezugriffe laufen über das Log, obwohl sie lokal sein sollen
 erratum-reused-slots = ein Leader kann in einem Slot, den er gelernt hat, einen anderen Befehl vorschlagen
 erratum-lapsing-leases = ein Lease verfällt vor seiner Erneuerung und hat keinen Spielraum für eine langsame Uhr
+erratum-forgotten-slots = ein neu gestartetes Replikat fragt nicht nach den Slots, die es vergessen hat
 erratum-ignored-heartbeats = Ein Server mit höherem Ballot kann eine Rekonfiguration für immer verpassen
 random-plan-progress = Um den Fortschritt zu prüfen, enden in manchen Läufen die Fehler, und ein Quorum bleibt: Jede Anfrage muss beantwortet werden, und jeder laufende Server muss aufholen.
 random-no-progress = Nach diesem Lauf ist ein Quorum verbunden, und es gibt keine Fehler mehr. Trotzdem wird bei fairem Ablauf eine wartende oder neue Anfrage nicht bedient, oder ein laufender Server holt nicht auf.

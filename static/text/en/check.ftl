@@ -269,6 +269,7 @@ erratum-remembered-start = a wiped server remembers the first election
 erratum-logged-reads = reads go through the log although they are set to be local
 erratum-reused-slots = a leader can propose another command in a slot that it has learned
 erratum-lapsing-leases = a lease lapses before it is renewed, and has no margin for a slow clock
+erratum-forgotten-slots = a restarted replica does not ask for the slots that it has forgotten
 erratum-ignored-heartbeats = a server with a higher ballot can miss a reconfiguration for ever
 random-plan-progress = To check progress, some runs then stop the faults and keep a quorum: every request must be answered, and every running server must catch up.
 random-no-progress = After this run, a quorum is connected and no more faults occur. Yet with a fair schedule, a waiting or new request is not served, or a running server does not catch up.

@@ -1,6 +1,7 @@
 //! Regression tests in which Paxos Made Moderately Complex must make progress despite lost messages or state.
 
 use crate::common::Run;
+use crate::common::lessons::played;
 use crate::common::pmmc::{advance, cluster, holds};
 use paxoscope::check::{Property, judge};
 use paxoscope::protocol::{Act, NodeId, Role, Value};
@@ -125,5 +126,20 @@ fn rejection_of_an_old_pvalue_does_not_accept_a_new_one() {
         assert_eq!(run.count("L0>R1 success"), 0, "{accept}: no acceptor has accepted anything");
         run.play(&["L0>a1 accept 1", "L0>a2 accept 1", "a1>L0 accepted", "a2>L0 accepted"]);
         assert_eq!(run.count("L0>R1 success"), 1, "{accept}");
+    }
+}
+
+/// R1 remembers `slot_in` but not its log, so its window is closed. R2, which could send its state, is down.
+#[test]
+fn replica_that_keeps_only_its_requests_asks_for_forgotten_slots() {
+    const CLUSTER: &str = "protocol: pmmc\nleaders: 1\nclients: 0\nwindow: 1\napplication: none\n\
+                           keep-requests: yes\nkeep-decisions: no";
+    const SCRIPT: &str = "L0 prepares; R1 wants A; deliver all until quiet; \
+                          crash R2; reboot R1; R1 wants B; deliver all until quiet";
+    for (rule, count) in [("", 2), ("\nforgotten-slots: ignored", 0)] {
+        let history = played(&format!("{CLUSTER}{rule}"), SCRIPT);
+        let world = history.world();
+        let replica = world.setup().nodes().find(|&id| world.setup().name(id) == "R1").expect("R1");
+        assert_eq!(world.node(replica).executed().expect("a replica").len(), count, "{rule}");
     }
 }

@@ -2,6 +2,7 @@
 
 use super::options::Choice;
 use super::{Answers, Command, Config, ElectionPolicy, Guard, Keeps};
+use crate::errata::Erratum;
 use crate::store::{Application, command_name};
 use crate::synod::Adoption;
 use crate::{
@@ -50,6 +51,7 @@ impl Config {
             is_eager: true,
             fills_gaps: false,
             merges_commands: false,
+            ignores_forgotten_slots: false,
             reads_locally: false,
             firsts: (0..8).map(command_name).collect(),
         })
@@ -231,7 +233,8 @@ impl Cluster for Config {
     }
 
     fn rules(&self) -> Vec<(&'static str, String)> {
-        [Choice::Commands, Choice::Reads].map(|choice| self.written_choice(choice)).into()
+        let choices = [Choice::Commands, Choice::Reads].map(|choice| self.written_choice(choice));
+        choices.into_iter().chain(Erratum::ForgottenSlots.rule(self.ignores_forgotten_slots)).collect()
     }
 
     fn set(&mut self, key: &str, value: &str) -> Result<(), SettingError> {

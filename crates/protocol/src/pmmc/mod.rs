@@ -119,6 +119,8 @@ pub struct Config {
     fills_gaps: bool,
     /// Deliberate bug: replicas compare commands by their text, or by their client's highest executed number.
     merges_commands: bool,
+    /// Deliberate bug: see [`Erratum::ForgottenSlots`](crate::errata::Erratum::ForgottenSlots).
+    ignores_forgotten_slots: bool,
     /// Deliberate bug: a replica answers a client's `Get` from its own state, which may be stale.
     pub reads_locally: bool,
 }

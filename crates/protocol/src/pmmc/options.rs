@@ -2,6 +2,7 @@
 
 use super::{Answers, Config, ElectionPolicy, Guard};
 use crate::SettingError;
+use crate::errata::Erratum;
 use crate::settings::{NO_YES, is_majority, option};
 use crate::store::Application;
 use crate::synod::Adoption;
@@ -135,6 +136,11 @@ impl Config {
         }
     }
 
+    /// Whether a replica can lose slots below its `slot_in`, and then asks for them.
+    pub(crate) fn asks_for_forgotten_slots(&self) -> bool {
+        self.keeps.requests && !self.keeps.decisions && !self.ignores_forgotten_slots
+    }
+
     pub(super) fn written_choice(&self, choice: Choice) -> (&'static str, String) {
         (choice.into(), choice.options()[self.code(choice)].to_owned())
     }
@@ -159,6 +165,7 @@ impl Config {
         let count = |quorum: Option<u32>| quorum.map_or_default(|need| need.to_string());
         settings.push(("promise-quorum", count(self.promise_quorum)));
         settings.push(("accept-quorum", count(self.accept_quorum)));
+        settings.extend(Erratum::ForgottenSlots.rule(self.ignores_forgotten_slots));
         settings
     }
 
@@ -177,6 +184,7 @@ impl Config {
             "window" => self.window = count(99)?,
             "promise-quorum" => self.promise_quorum = quorum()?,
             "accept-quorum" => self.accept_quorum = quorum()?,
+            "forgotten-slots" => self.ignores_forgotten_slots = Erratum::ForgottenSlots.parse(value)?,
             "operations" if value.len() > OPERATIONS_MAX => return Err(SettingError::Bad),
             "operations" => value.trim().clone_into(&mut self.operations),
             _ => {

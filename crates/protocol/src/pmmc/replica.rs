@@ -80,7 +80,7 @@ impl Replica {
         if self.retransmits {
             self.retransmits = false;
             self.catch_up(ctx, out);
-            self.update_timer(out);
+            self.update_timer(ctx, out);
         }
     }
 
@@ -100,7 +100,7 @@ impl Replica {
             }
             _ => {}
         }
-        self.update_timer(out);
+        self.update_timer(ctx, out);
     }
 
     /// Handles a request from a client or from the user (figure 1).
@@ -155,7 +155,7 @@ impl Replica {
         if ctx.config.keeps.requests {
             out.write();
         }
-        self.update_timer(out);
+        self.update_timer(ctx, out);
     }
 
     fn send_proposal(&self, ctx: Context<'_>, slot: u32, command: &Command, out: &mut Out) {
@@ -279,15 +279,16 @@ impl Replica {
             out.rule(Rule::ProposeAgain { slot: *slot, command: command.value.clone() });
             self.send_proposal(ctx, *slot, command, out);
         }
-        if self.has_gap() {
+        if self.has_gap(ctx) {
             self.catch_up(ctx, out);
         }
-        self.update_timer(out);
+        self.update_timer(ctx, out);
     }
 
-    /// Whether a known decision is blocked by a missing earlier one.
-    fn has_gap(&self) -> bool {
-        self.decisions.end() > self.slot_out
+    /// Whether a missing decision blocks a later slot. After a crash, `slot_in` may be the only sign of that.
+    fn has_gap(&self, ctx: Context<'_>) -> bool {
+        let has_forgotten = || self.slot_in > self.slot_out && self.proposals.get(&self.slot_out).is_none();
+        self.decisions.end() > self.slot_out || ctx.config.asks_for_forgotten_slots() && has_forgotten()
     }
 
     /// Asks the other replicas for their state (section 4.2). If the replica has no proposal for a missing
@@ -296,7 +297,7 @@ impl Replica {
         let slot = self.slot_out;
         out.rule(Rule::CatchUp { slot });
         out.broadcast(ctx.config.replica_ids().filter(|&other| other != ctx.me), &Message::CatchUp(slot));
-        if self.has_gap() && self.proposals.get(&slot).is_none() {
+        if self.has_gap(ctx) && self.proposals.get(&slot).is_none() {
             self.send_proposal(ctx, slot, &Command::nothing(), out);
         }
     }
@@ -346,8 +347,8 @@ impl Replica {
     }
 
     /// Keeps the retransmission timer set exactly while a proposal is outstanding or the log has a gap.
-    fn update_timer(&mut self, out: &mut Out) {
-        let is_needed = !self.proposals.is_empty() || self.has_gap();
+    fn update_timer(&mut self, ctx: Context<'_>, out: &mut Out) {
+        let is_needed = !self.proposals.is_empty() || self.has_gap(ctx);
         out.keep_timer(Timer::Retransmit, &mut self.retransmits, is_needed);
     }
 
