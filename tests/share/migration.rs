@@ -143,11 +143,16 @@ fn setting_that_is_written_only_when_changed_is_read_back() {
     assert_round_trips(&Run::of_line(&history, Terms::Standard, None), "no-ops");
 }
 
-/// The restarted replica now sends a proposal as well, so the later messages have other numbers.
+/// The restarted replica now sends a proposal as well, so the later messages have other numbers. The file has no mark,
+/// because it is invalid under the oldest rules.
 #[test]
 fn run_of_a_stalled_replica_moves_to_the_corrected_rule() {
     let with_old_rule = r#""forgotten-slots": "ignored", "replicas""#;
-    let old = case("errata/forgotten-slots.json").replacen(r#""replicas""#, with_old_rule, 1);
+    let old = case("errata/forgotten-slots.json").replacen('{', r#"{"corrected": 2,"#, 1).replacen(
+        r#""replicas""#,
+        with_old_rule,
+        1,
+    );
     let (old, moved) = (parse_file(&old).expect("a valid file"), stored("forgotten-slots"));
     assert!(erratum_notice(&old.setup).is_some() && erratum_notice(&moved.setup).is_none());
     assert_eq!((old.events.len(), moved.events.len()), (32, 32));

@@ -24,17 +24,28 @@ pub(super) fn read_stored<E>(
     read: impl Fn(Setup) -> Result<Run, E>,
 ) -> Result<Run, E> {
     let corrected = if mark == Corrections::Unmarked { listed.clone().ranked() } else { listed.clone() };
-    let mut earlier = listed.earlier_rules(mark);
-    let Some(stored) = earlier.pop().and_then(|oldest| read(oldest).ok()) else { return read(corrected) };
-    // Keep as few of the old rules as possible.
-    for setup in [&corrected].into_iter().chain(&earlier) {
-        match migrate(&stored, setup) {
-            Some(Migration::Moved(run)) => return Ok(run),
-            Some(Migration::Impossible) => {}
-            None => return read(corrected.clone()),
+    let mut run = read_under(listed.earlier_rules(mark), &corrected, &read);
+    // A run that is invalid under the oldest rules needed no mark, but may still depend on the later ones.
+    if run.is_none() && mark == Corrections::Unmarked {
+        run = read_under(corrected.earlier_rules(Corrections::First), &corrected, &read);
+    }
+    run.map_or_else(|| read(corrected), Ok)
+}
+
+/// Reads a run under the last of the `earlier` clusters, and keeps as few of its old rules as possible. Returns `None` if
+/// the run is invalid there.
+fn read_under<E>(
+    mut earlier: Vec<Setup>,
+    corrected: &Setup,
+    read: impl Fn(Setup) -> Result<Run, E>,
+) -> Option<Run> {
+    let stored = read(earlier.pop()?).ok()?;
+    for setup in [corrected].into_iter().chain(&earlier) {
+        if let Migration::Moved(run) = migrate(&stored, setup)? {
+            return Some(run);
         }
     }
-    Ok(stored)
+    Some(stored)
 }
 
 /// The least mark with which migration leaves a run unchanged.
