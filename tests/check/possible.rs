@@ -257,7 +257,8 @@ fn compare(query: &str, node: &str, allows: fn(&World, &Event) -> bool) -> usize
 }
 
 #[test]
-fn search_finds_every_case_that_enumeration_does_in_ci() {
+#[ignore = "slow; `cargo xtask test --full` runs it"]
+fn search_finds_every_case_that_enumeration_does() {
     let paxos = "proposers=x:1,y:2&names=numbered&numbers=plain";
     for (settings, node) in [
         ("learners=0", "P2"),

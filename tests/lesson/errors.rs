@@ -315,7 +315,8 @@ fn lesson_with_a_missing_line_does_not_panic_in_ci() {
 }
 
 #[test]
-fn truncated_lesson_does_not_panic_in_ci() {
+#[ignore = "slow; `cargo xtask test --full` runs it"]
+fn truncated_lesson_does_not_panic() {
     for (_, source) in lesson_sources() {
         let ends = source.char_indices().map(|(at, _)| at).filter(|at| at % 13 == 0);
         seeds::cases(ends).for_each(|end| parse_and_play(&source[..end]));

@@ -262,7 +262,8 @@ fn action_variable_disambiguates_events() {
 }
 
 #[test]
-fn every_lesson_trace_reopens_without_its_events_in_ci() {
+#[ignore = "slow; `cargo xtask test --full` runs it"]
+fn every_lesson_trace_reopens_without_its_events() {
     let mut failures = Vec::new();
     for (slug, source) in paxoscope::lesson::lesson_sources() {
         let lesson = paxoscope::lesson::parse(slug, source).expect("valid");

@@ -37,7 +37,8 @@ fn explore(arguments: &str) -> (Option<i32>, String) {
 }
 
 #[test]
-fn plain_search_finds_every_deliberate_bug_in_ci() {
+#[ignore = "slow; `cargo xtask test --full` runs it"]
+fn plain_search_finds_every_deliberate_bug() {
     let mut bugs = deliberate_bugs();
     assert!(bugs.len() >= 52, "{bugs:?}");
     bugs.push("textbook-multi-paxos --set promise-quorum=1".to_owned());

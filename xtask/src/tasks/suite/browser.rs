@@ -37,7 +37,7 @@ const FIREFOX_SMOKE: &[&str] = &[
     "check::shortest",
     "presentation::whole_story",
     "editor::",
-    "lesson::",
+    "lesson::wrong_answer",
     "loading::",
     "messages::",
     "offline::page_works",

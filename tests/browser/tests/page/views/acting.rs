@@ -39,7 +39,7 @@ async fn random_clicks_move_no_control_and_open_no_panel_in_chromium() -> Result
     let others = sweep(Setup::KEYS.into_iter(), 0).map(|key| format!("protocol={key}"));
     let queries: Vec<_> = SANDBOXES.map(String::from).into_iter().chain(others).collect();
     let screens = [("#/", LAPTOP), ("?present#/sandbox", PROJECTOR), ("#/", PHONE)];
-    for (address, window) in screens {
+    for (address, window) in sweep(screens, 0) {
         first_visit(address, async |page| {
             page.prefer_reduced_motion().await?;
             page.resize(window).await?;

@@ -80,6 +80,7 @@ async fn check_lessons(language: &str, offset: usize) -> Result<()> {
 }
 
 #[tokio::test]
+#[ignore = "a long sweep; run it with `cargo xtask test --full`"]
 async fn english_slides_read_from_the_back_row() -> Result<()> {
     check_lessons("en", 0).await
 }
