@@ -144,7 +144,12 @@ fn listen(saver: &Rc<RefCell<Saver>>) -> [EventListener; 3] {
     }
     let [on_leave, on_hide] = ["pagehide", "visibilitychange"].map(|event| {
         let saver = Rc::clone(saver);
-        EventListener::new(&window(), event, move |_| saver.borrow_mut().save_all())
+        EventListener::new(&window(), event, move |_| {
+            // Firefox can send these in the middle of a save, when the window closes.
+            if let Ok(mut saver) = saver.try_borrow_mut() {
+                saver.save_all();
+            }
+        })
     });
     let dispatch = saver.borrow().dispatch.clone();
     let on_storage = EventListener::new(&window(), "storage", move |event| {

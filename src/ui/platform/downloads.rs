@@ -152,6 +152,12 @@ pub fn follow_new_worker() {
     request(&Download::Worker, &unbuilt.map_or_default(|transfer| transfer.waiters));
 }
 
+/// Whether the worker's module that the page names now has arrived.
+pub fn has_latest_worker() -> bool {
+    let part = Part::Worker(worker_module::addresses());
+    TRANSFERS.with_borrow(|transfers| transfers.get(&part).is_some_and(|it| it.status == Status::Done))
+}
+
 /// Whether `cargo xtask serve` has yet to build this.
 pub fn awaits_build(download: &Download) -> bool {
     *download == Download::Worker && worker_module::addresses().is_none()

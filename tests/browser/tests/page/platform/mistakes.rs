@@ -179,7 +179,7 @@ async fn panic_shows_a_dialog_with_a_link_to_the_run() -> Result<()> {
 /// Makes the next key press run the instruction `unreachable`, in a call from which the module cannot recover.
 const INJECT_TRAP: &str = "(() => {
     const bytes = [0, 97, 115, 109, 1, 0, 0, 0, 1, 4, 1, 96, 0, 0, 3, 2, 1, 0, 7, 5, 1, 1, 102, 0, 0, 10, 5, 1, 3, 0, 0, 11];
-    Event.prototype.preventDefault = new WebAssembly.Instance(new WebAssembly.Module(new Uint8Array(bytes))).exports.f;
+    Event.prototype.preventDefault = new window.WebAssembly.Instance(new window.WebAssembly.Module(new Uint8Array(bytes))).exports.f;
 })()";
 
 #[tokio::test]
