@@ -87,8 +87,8 @@ async fn open_twice(session: &Session, address: &str) -> Result<()> {
 
 async fn wait_for_build(session: &Session, build: &str) -> Result<()> {
     session.wait_until(&format!("document.querySelector('meta[name=build]')?.content === '{build}'")).await?;
-    session.wait_until("document.querySelector('main')").await?;
-    session.settle().await
+    // Firefox logs an error for a download that the next step interrupts.
+    session.wait_for_downloads().await
 }
 
 /// Fetches a URL from the open page. Returns the body, or `nothing` if the request fails.
