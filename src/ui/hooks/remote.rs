@@ -346,7 +346,7 @@ fn open_speaker() {
         "&",
         &say("speaker-waiting", &[]),
     ];
-    windows::open_window(&address.concat(), "paxoscope-speaker");
+    windows::open_window(address.concat(), "paxoscope-speaker");
 }
 
 /// Applies the presentation styles at once, because the stage is measured as soon as it is drawn.

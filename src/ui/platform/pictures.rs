@@ -1,7 +1,7 @@
 //! The lectures' pictures that this tab knows. The app's state has only their names.
 
 use super::document::site_catalogue;
-use super::{picture_database, storage, window};
+use super::{picture_database, storage, window, windows};
 use app::lecture::NewPicture;
 use app::{Work, picture_places};
 use gloo_events::EventListener;
@@ -159,11 +159,11 @@ pub async fn add(mut pictures: Vec<(String, Blob)>, total: Limit) -> Result<(), 
     });
     let mut is_saved =
         sizes.values().sum::<usize>() <= TOTAL_MAX && picture_database::write(&pictures).await.is_ok();
-    let may_delete = || {
+    let may_delete = async || {
         let question = say("pictures-delete-unused", &[("count", saturating_u32(unused.len()).into())]);
-        unused.is_empty() || window().confirm_with_message(&question) == Ok(true)
+        unused.is_empty() || windows::confirm(&question).await
     };
-    if !is_saved && may_delete() && picture_database::remove(&unused).await.is_ok() {
+    if !is_saved && may_delete().await && picture_database::remove(&unused).await.is_ok() {
         KNOWN.with_borrow_mut(|known| {
             // This tab keeps them, in case it has a slide that is not stored yet.
             for (name, picture) in known {

@@ -1,8 +1,12 @@
-//! Other windows: the embedding page and popups.
+//! Other windows: the embedding page, popups and dialogs.
 
 use super::saved::{load_for_tab, save_for_tab};
 use super::url::is_file;
 use super::window;
+use gloo_timers::callback::Timeout;
+use js_sys::Promise;
+use wasm_bindgen::JsValue;
+use wasm_bindgen_futures::JsFuture;
 use web_sys::{MessageEvent, Window};
 
 /// Returns the embedding window, if this page is in a frame.
@@ -30,6 +34,26 @@ pub fn channel_name() -> String {
 }
 
 /// Opens a popup window, or brings it to the front if it is already open.
-pub fn open_window(address: &str, name: &str) {
-    let _ = window().open_with_url_and_target_and_features(address, name, "popup,width=900,height=700");
+pub fn open_window(address: String, name: &'static str) {
+    in_own_task(move || {
+        let _ = window().open_with_url_and_target_and_features(&address, name, "popup,width=900,height=700");
+    });
+}
+
+/// Asks a question in the browser's dialog.
+pub async fn confirm(question: &str) -> bool {
+    let answer = Promise::new(&mut |resolve, _| {
+        let question = question.to_owned();
+        in_own_task(move || {
+            let is_agreed = window().confirm_with_message(&question) == Ok(true);
+            let _ = resolve.call1(&JsValue::NULL, &is_agreed.into());
+        });
+    });
+    JsFuture::from(answer).await == Ok(JsValue::TRUE)
+}
+
+/// Firefox goes on resolving promises while it opens a window. Inside a future or a render, that would enter the queue
+/// of futures a second time, and stop it for good.
+fn in_own_task(open: impl FnOnce() + 'static) {
+    Timeout::new(0, open).forget();
 }
