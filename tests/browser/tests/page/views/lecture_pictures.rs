@@ -97,3 +97,28 @@ async fn download_says_that_it_lacks_a_picture_in_chromium() -> Result<()> {
     })
     .await
 }
+
+#[tokio::test]
+async fn unused_pictures_are_deleted_for_room_only_with_consent() -> Result<()> {
+    const FILL: &str = "void (IDBObjectStore.prototype.put = () => { throw new DOMException('', 'QuotaExceededError'); },
+        IDBObjectStore.prototype.delete = (real => function (key) { window.hasDeleted = true; return real.call(this, key); })
+            (IDBObjectStore.prototype.delete))";
+    const LECTURE: &str =
+        "---\npaxoscope-lecture: 1\ntitle: Week\n---\n## A\n![a](data:image/png;base64,QUJD)\n";
+    for consents in [false, true] {
+        first_visit("#/lectures", async |page| {
+            drop_pictures(page).await?;
+            page.evaluate("localStorage.clear()").await?;
+            page.open(&page.server.url("/#/lectures")).await?;
+            page.evaluate(FILL).await?;
+            page.evaluate(&format!("void (window.confirm = () => (window.wasAsked = true, {consents}))"))
+                .await?;
+            drop_file(page, "week.md", LECTURE).await?;
+            page.wait_until("window.wasAsked && document.querySelector('.unsaved')").await?;
+            assert_eq!(page.holds("window.hasDeleted").await?, consents);
+            Ok(())
+        })
+        .await?;
+    }
+    Ok(())
+}
