@@ -3,7 +3,9 @@
 use super::storage::scoped;
 use idb::builder::{DatabaseBuilder, ObjectStoreBuilder};
 use idb::{ObjectStore, Transaction, TransactionMode};
+use js_sys::Promise;
 use wasm_bindgen::{JsCast, JsValue};
+use wasm_bindgen_futures::JsFuture;
 use web_sys::Blob;
 
 /// It has one store, with a `Blob` under each picture's name.
@@ -30,8 +32,14 @@ async fn begin(mode: TransactionMode) -> Result<(Transaction, ObjectStore), Refu
 }
 
 /// The browser notices only at the commit that its storage is full.
-async fn commit(transaction: Transaction) -> Result<(), Refused> {
-    transaction.await?.is_committed().then_some(()).ok_or(Refused)
+///
+/// Awaiting the transaction itself would drop its handlers at the first failed request, while more events follow.
+async fn commit(mut transaction: Transaction) -> Result<(), Refused> {
+    let end = Promise::new(&mut |resolve, reject| {
+        transaction.on_complete(move |_| _ = resolve.call0(&JsValue::NULL));
+        transaction.on_abort(move |_| _ = reject.call0(&JsValue::NULL));
+    });
+    JsFuture::from(end).await.map(drop).map_err(|_| Refused)
 }
 
 /// A `Blob` is only a handle, so this reads no picture.

@@ -72,6 +72,20 @@ async fn full_storage_is_reported_and_the_backup_has_the_pictures_in_chromium() 
 }
 
 #[tokio::test]
+async fn pictures_that_fail_after_the_request_are_reported() -> Result<()> {
+    // Adding a key twice fails as late as a full storage does.
+    const FAIL_LATE: &str =
+        "void (IDBObjectStore.prototype.put = function (blob) { return this.add(blob, 'same'); })";
+    first_visit("#/lectures", async |page| {
+        page.evaluate(FAIL_LATE).await?;
+        page.click("button", "New lecture").await?;
+        page.evaluate(DROP).await?;
+        wait_for_text(page, ".unsaved", "pictures (2) are only in this tab").await
+    })
+    .await
+}
+
+#[tokio::test]
 async fn import_into_full_storage_is_not_called_a_success_in_chromium() -> Result<()> {
     const BACKUP: &str = r#"{"paxoscope-backup": 1, "lectures": ["---\npaxoscope-lecture: 1\n---\n## A\n![a](data:image/png;base64,QUJD)"]}"#;
     first_visit("#/", async |page| {
