@@ -46,6 +46,12 @@ impl Scheme {
     }
 }
 
+/// A script for `WebKit`, whose driver cannot emulate a preference for reduced motion.
+pub(crate) const EMULATE_MOTION: &str = "<script>{
+    const real = matchMedia;
+    window.matchMedia = query => real(query.includes('reduced-motion') && sessionStorage.reducedMotion ? 'all' : query);
+}</script>";
+
 impl Session {
     /// Sets the viewport's size for the next page. Use [`Self::resize`] for a page that is open.
     pub async fn set_viewport(&self, viewport: Viewport) -> Result<()> {
@@ -117,12 +123,12 @@ impl Session {
         }
     }
 
-    /// Emulates a system preference for reduced motion.
+    /// Emulates a system preference for reduced motion. In `WebKit`, only the page's scripts see it.
     pub async fn prefer_reduced_motion(&self) -> Result<()> {
         match self.browser {
             Browser::Chromium => self.emulate_media("prefers-reduced-motion", "reduce").await,
             Browser::Firefox => self.firefox_preference(FIREFOX_MOTION, 1).await,
-            Browser::WebKit => bail!("WebKit cannot emulate reduced motion"),
+            Browser::WebKit => self.evaluate("sessionStorage.reducedMotion = true").await.map(drop),
         }
     }
 

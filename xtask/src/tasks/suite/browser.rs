@@ -58,6 +58,14 @@ const NOT_IN_WEBKIT: &[&str] = &[
     "--skip=motion::nothing_moves",
     "--skip=views::slides::",
     "--skip=offline::new_build",
+    // Its automated sessions are private, and those cannot store a picture.
+    "--skip=lecture_pictures::unused",
+    // It lists an animation that has ended until the next frame.
+    "--skip=motion::round_travels_together",
+    // Back skips a page that a script's click has left.
+    "--skip=places::link_right_after_a_step",
+    // Two standard checks side by side exceed the timeout.
+    "--skip=check::standard_check_finds",
     // Harness features it lacks: naming every key, emulation and reporting the browser's process.
     "--skip=keys_and_clicks_reach",
     "--skip=window_has_the_size",

@@ -46,7 +46,8 @@ async fn c_key_crashes_and_restarts_the_focused_node() -> Result<()> {
         page.wait_for_status("A₁ crashes.").await?;
         let network = page.region("Network").await?;
         let card = page.by_role_in(&network, "button", "acceptor A₁: down").await?;
-        ensure!(card.text().await?.contains("down"), "the card shows `{}`", card.text().await?);
+        let text = card.prop("innerText").await?.unwrap_or_default();
+        ensure!(text.contains("down"), "the card shows `{text}`");
         page.key("c").await?;
         page.wait_for_status("A₁ restarts from its stable storage.").await?;
         assert_eq!(page.card("acceptor A₁").await?, before);
