@@ -4,7 +4,7 @@ use super::platform::downloads::{self, Status, Waiter};
 use super::platform::worker::{Requests, WorkerEvent, WorkerHandle};
 use super::platform::{dom, url, window};
 use super::store::Store;
-use app::{AppState, InputQueue, QueueOutcome, Request};
+use app::{AppState, InputQueue, QueueOutcome, Request, ViewChange};
 use gloo_timers::callback::Timeout;
 use std::cell::{Cell, RefCell};
 use std::rc::{Rc, Weak};
@@ -87,7 +87,13 @@ impl Dispatch {
     pub fn dismiss_failed_downloads(&self) {
         let is_away = self.0.queue.borrow().postponed_address() == Some(url::hash());
         self.0.queue.borrow_mut().cancel_postponed();
+        let has_problem = || self.0.shown.borrow().as_ref().is_some_and(|shown| shown.problem.is_some());
+        let had_problem = has_problem();
         downloads::dismiss_failures();
+        // A search or an export ends by reporting the failure that has just been dismissed.
+        if has_problem() && !had_problem {
+            self.dispatch(ViewChange::Dismiss);
+        }
         // A link does nothing while the address is its own.
         let shown = self.0.shown.borrow().clone();
         if let Some(shown) = shown.filter(|_| is_away) {

@@ -5,8 +5,8 @@ use crate::common::stage::DUEL;
 use crate::common::student::{at, make};
 use crate::common::{lessons::played, seeds};
 use app::{
-    AppState, ComparedProtocol, Draft, Navigation, Playback, PresentationAction, Quiz, Request, Route,
-    Simulation, ViewChange, WhatIfAction,
+    AppState, ComparedProtocol, Draft, Navigation, Playback, PresentationAction, Problem, Quiz, Request,
+    Route, Simulation, ViewChange, WhatIfAction,
 };
 use paxoscope::protocol::{Act, Setup};
 use paxoscope::scene::what_if::{Answer, Change, Changes, Topic, Verdict};
@@ -196,6 +196,19 @@ fn questions_build_on_each_other() {
     assert!(ask(&mut state, "keep-acceptance=no").changed.outcome.violation.is_some());
     state.handle(ViewChange::Close);
     assert_eq!(events(&state), events(&adoption()));
+}
+
+#[test]
+fn dismissing_a_message_leaves_the_detour_and_the_presentation_open() {
+    let mut state = adoption();
+    state.handle(PresentationAction::Present);
+    ask(&mut state, "size=5");
+    let address = state.address();
+    state.handle(ViewChange::ShowError(Problem::ToolsLost));
+    state.notice = Some("Saved.".into());
+    state.handle(ViewChange::Dismiss);
+    assert_eq!((&state.problem, &state.notice), (&None, &None));
+    assert_eq!((state.address(), state.presentation.is_on), (address, true));
 }
 
 #[test]

@@ -228,6 +228,8 @@ pub enum ViewChange {
     Tour(bool),
     /// Show an error and stay on the current page.
     ShowError(Problem),
+    /// Close the error message and the notice, and nothing else.
+    Dismiss,
     /// Close the open dialog, error message or menu.
     Close,
     /// Focus the catalogue's search field.

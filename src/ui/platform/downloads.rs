@@ -76,6 +76,11 @@ pub fn need(download: &Download, waiter: Waiter) -> Status {
     announcing(|| request(download, &[waiter].into()))
 }
 
+/// Whether this has asked for a download, and the user has not dismissed its failure.
+pub fn is_waiting(waiter: Waiter) -> bool {
+    TRANSFERS.with_borrow(|transfers| transfers.values().any(|transfer| transfer.waiters.contains(&waiter)))
+}
+
 /// Notes that this waits for no download any more.
 pub fn release(waiter: Waiter) {
     announcing(|| {

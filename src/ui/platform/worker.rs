@@ -10,7 +10,7 @@ use app::Download;
 use gloo_events::EventListener;
 use std::cell::{Cell, OnceCell, RefCell};
 use std::rc::{Rc, Weak};
-use text::current_language;
+use text::{current_language, say};
 use tools::{Reply, parse_reply, write_locale};
 use wasm_bindgen::prelude::*;
 use wasm_bindgen_futures::spawn_local;
@@ -64,7 +64,7 @@ struct State {
     /// The language that the backend has been given.
     language: Option<&'static str>,
     on_main_thread: bool,
-    queue: Vec<Rc<str>>,
+    queue: Vec<(u32, Rc<str>)>,
     last_id: u32,
 }
 
@@ -132,7 +132,7 @@ impl WorkerHandle {
         state.on_main_thread |= requests.on_main_thread;
         for (id, request) in requests.pending {
             if id > state.last_id {
-                state.queue.push(request);
+                state.queue.push((id, request));
                 state.last_id = id;
             }
         }
@@ -145,8 +145,11 @@ impl WorkerHandle {
 
     /// Starts a backend for the queued requests, or sends them to it.
     fn proceed(self: &Rc<Self>) {
+        let Some(module) = downloads::worker() else { return self.give_up_if_dismissed() };
         let mut state = self.state.borrow_mut();
-        let Some(module) = downloads::worker().filter(|_| !state.queue.is_empty()) else { return };
+        if state.queue.is_empty() {
+            return;
+        }
         if state.backend.is_none() {
             let backend =
                 if state.on_main_thread { Some(self.main_thread(&module)) } else { self.spawn(&module) };
@@ -175,6 +178,16 @@ impl WorkerHandle {
             EventListener::new(&worker, "error", on_error),
         ];
         Some(Backend::Worker { worker, _listeners: listeners })
+    }
+
+    /// Fails the queued requests once nothing is going to download their module.
+    fn give_up_if_dismissed(&self) {
+        if !downloads::is_waiting(Waiter::Tool) {
+            let queue = std::mem::take(&mut self.state.borrow_mut().queue);
+            for (id, _) in queue {
+                (self.on_event)(WorkerEvent::Reply(Reply::Failed(id, &say("download-failed", &[]))));
+            }
+        }
     }
 
     fn main_thread(self: &Rc<Self>, module: &Rc<WorkerModule>) -> Backend {
@@ -239,7 +252,8 @@ impl State {
         let Some((backend, _)) = self.backend.as_ref().filter(|_| self.is_ready) else { return true };
         let is_new_language = self.language.replace(current_language()) != Some(current_language());
         let locale = is_new_language.then(|| write_locale().into());
-        locale.into_iter().chain(self.queue.drain(..)).all(|request| backend.send(&request))
+        let requests = self.queue.drain(..).map(|(_, request)| request);
+        locale.into_iter().chain(requests).all(|request| backend.send(&request))
     }
 }
 

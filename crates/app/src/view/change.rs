@@ -26,8 +26,8 @@ impl AppState {
             }
             ViewChange::Tour(is_wanted) => self.set_tour(is_wanted),
             ViewChange::ShowError(problem) => self.problem = Some(problem),
-            // One of the modes has taken it.
-            ViewChange::Close => {}
+            // One of the modes has taken `Close`, and every input dismisses the messages.
+            ViewChange::Close | ViewChange::Dismiss => {}
             ViewChange::FocusSearch => self.asked_to_search += 1,
             ViewChange::Search(text) => self.search_query = text,
             ViewChange::Resize(size) => self.stage_size = size,

@@ -15,7 +15,7 @@ pub fn problem_bar(dispatch: &Dispatch, problem: Option<&Problem>) -> Html {
             if let Some(problem) = problem {
                 { problem_html(dispatch, problem) }
                 <button type="button" class="icon" aria-label={localized_attr("command-close")}
-                    onclick={send(dispatch, ViewChange::Close)}>
+                    onclick={send(dispatch, ViewChange::Dismiss)}>
                     { icon("close") }
                 </button>
             }
@@ -39,7 +39,7 @@ pub fn notice(dispatch: &Dispatch, state: &AppState) -> Html {
                     if is_reminder {
                         { button("line small", localized("skip-confirm"), send(dispatch, Quiz::Skip)) }
                     }
-                    { button("line small", localized("command-close"), send(dispatch, ViewChange::Close)) }
+                    { button("line small", localized("command-close"), send(dispatch, ViewChange::Dismiss)) }
                 </div>
             }
         </div>

@@ -166,6 +166,21 @@ async fn request_for_the_worker_goes_on_after_a_retry() -> Result<()> {
 }
 
 #[tokio::test]
+async fn search_ends_when_its_failed_download_is_dismissed() -> Result<()> {
+    const VERDICT: &str = "document.querySelector('.verdict')?.textContent";
+    let host = PartialHost::with(&[""]).await?;
+    host.session.open(&host.server.url("/#/sandbox?protocol=attempt-2")).await?;
+    host.session.press("k").await?;
+    host.session.click("button", "Check from the start").await?;
+    host.wait_for_notice("has been updated").await?;
+    host.session.evaluate("document.querySelector('.bars .problem .icon').click()").await?;
+    host.session.wait_until(&format!("!{VERDICT}?.includes('Searching') && {NOTICE} === ''")).await?;
+    host.restore()?;
+    host.session.click("button", "Check from the start").await?;
+    host.session.wait_until(&format!("{VERDICT}?.includes('Violated in 6 steps')")).await
+}
+
+#[tokio::test]
 async fn part_that_a_deployment_has_removed_asks_for_a_reload() -> Result<()> {
     let host = PartialHost::at_lesson().await?;
     host.session.evaluate("void (location.hash = '#/lab/promise')").await?;
