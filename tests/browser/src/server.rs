@@ -22,7 +22,6 @@ use tower_http::services::ServeDir;
 
 use crate::Browser;
 use crate::log::RECORD_ERRORS;
-use crate::view::EMULATE_MOTION;
 
 /// A second path at which the page is served, to test that it runs from any path.
 pub const SUB_PATH: &str = "/any/sub/path/";
@@ -68,7 +67,7 @@ impl PageServer {
         }
         let routes = routes
             .layer(middleware::from_fn_with_state(Arc::clone(&paths), record_path))
-            .layer(middleware::from_fn_with_state(Browser::from_environment()?, inject_scripts))
+            .layer(middleware::from_fn_with_state(Browser::from_environment()?, inject_error_recorder))
             // Browsers request this from every server, so a 404 would not be the page's error.
             .route("/favicon.ico", get(async || StatusCode::NO_CONTENT));
         let (shutdown, shutdown_signal) = oneshot::channel::<()>();
@@ -144,9 +143,9 @@ pub(crate) fn is_from_earlier_test(text: &str) -> bool {
     RETIRED.lock().expect("the lock is not poisoned").iter().any(|root| text.starts_with(root))
 }
 
-/// Injects the scripts that stand in for what `WebKit`'s driver lacks. Requests that do not ask for HTML first, such as the
+/// Injects the error recorder into pages served to `WebKit`. Requests that do not ask for HTML first, such as the
 /// service worker's, get the file unchanged.
-async fn inject_scripts(State(browser): State<Browser>, request: Request, next: Next) -> Response {
+async fn inject_error_recorder(State(browser): State<Browser>, request: Request, next: Next) -> Response {
     let is_navigation =
         request.headers().get(ACCEPT).is_some_and(|kinds| kinds.as_bytes().starts_with(b"text/html"));
     let response = next.run(request).await;
@@ -159,8 +158,7 @@ async fn inject_scripts(State(browser): State<Browser>, request: Request, next: 
         Ok(page) => {
             let page = String::from_utf8_lossy(&page);
             let start = page.find('>').map_or(0, |end| end + 1);
-            Html(format!("{}{RECORD_ERRORS}{EMULATE_MOTION}{}", &page[..start], &page[start..]))
-                .into_response()
+            Html(format!("{}{RECORD_ERRORS}{}", &page[..start], &page[start..])).into_response()
         }
         Err(error) => (StatusCode::INTERNAL_SERVER_ERROR, error.to_string()).into_response(),
     }

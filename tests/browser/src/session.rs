@@ -15,8 +15,8 @@ use crate::driver::{Browser, Driver};
 use crate::pool::Loan;
 use crate::warm;
 
-/// The timeout when waiting for an element or a condition. A standard check can take most of it on a busy machine.
-pub(crate) const TIMEOUT: Duration = Duration::from_secs(90);
+/// The timeout when waiting for an element or a condition. A standard check can take most of it in `WebKit`.
+pub(crate) const TIMEOUT: Duration = Duration::from_mins(4);
 
 /// A browser controlled through `WebDriver`. Dropping it closes the browser or returns it to the pool.
 pub struct Session {
@@ -27,7 +27,7 @@ pub struct Session {
     pub(crate) driver: Loan,
     /// The number of lines of the driver's output already searched for errors.
     pub(crate) lines_seen: Mutex<usize>,
-    /// The media features that are emulated in Chromium.
+    /// The media features that are emulated in Chromium and `WebKit`.
     pub(crate) media: tokio::sync::Mutex<Vec<(String, String)>>,
 }
 
@@ -128,6 +128,7 @@ impl Session {
     pub async fn wait_for_downloads(&self) -> Result<()> {
         let is_done = "'downloaded' in document.documentElement.dataset || !document.querySelector('#packs')";
         self.wait_until(&format!("document.querySelector('main') && ({is_done})")).await?;
+        self.emulate_motion_in_webkit().await?;
         self.settle().await
     }
 

@@ -46,12 +46,6 @@ impl Scheme {
     }
 }
 
-/// A script for `WebKit`, whose driver cannot emulate a preference for reduced motion.
-pub(crate) const EMULATE_MOTION: &str = "<script>{
-    const real = matchMedia;
-    window.matchMedia = query => real(query.includes('reduced-motion') && sessionStorage.reducedMotion ? 'all' : query);
-}</script>";
-
 impl Session {
     /// Sets the viewport's size for the next page. Use [`Self::resize`] for a page that is open.
     pub async fn set_viewport(&self, viewport: Viewport) -> Result<()> {
@@ -123,13 +117,26 @@ impl Session {
         }
     }
 
-    /// Emulates a system preference for reduced motion. In `WebKit`, only the page's scripts see it.
+    /// Emulates a system preference for reduced motion.
     pub async fn prefer_reduced_motion(&self) -> Result<()> {
         match self.browser {
             Browser::Chromium => self.emulate_media("prefers-reduced-motion", "reduce").await,
             Browser::Firefox => self.firefox_preference(FIREFOX_MOTION, 1).await,
-            Browser::WebKit => self.evaluate("sessionStorage.reducedMotion = true").await.map(drop),
+            Browser::WebKit => {
+                self.media.lock().await.push(("prefers-reduced-motion".to_owned(), "reduce".to_owned()));
+                self.emulate_motion_in_webkit().await
+            }
         }
+    }
+
+    /// `WebKit`'s driver has no emulation, so this answers the open page's scripts. Its style sheets see no preference.
+    pub(crate) async fn emulate_motion_in_webkit(&self) -> Result<()> {
+        const SCRIPT: &str = "void (real => window.matchMedia = query =>
+            real(query.includes('reduced-motion') ? 'all' : query))(matchMedia)";
+        if self.browser == Browser::WebKit && !self.media.lock().await.is_empty() {
+            self.evaluate(SCRIPT).await?;
+        }
+        Ok(())
     }
 
     /// Emulates forced colours, as in the high contrast mode of Windows. Chromium only.

@@ -64,8 +64,6 @@ const NOT_IN_WEBKIT: &[&str] = &[
     "--skip=motion::round_travels_together",
     // Back skips a page that a script's click has left.
     "--skip=places::link_right_after_a_step",
-    // Two standard checks side by side exceed the timeout.
-    "--skip=check::standard_check_finds",
     // Harness features it lacks: naming every key, emulation and reporting the browser's process.
     "--skip=keys_and_clicks_reach",
     "--skip=window_has_the_size",

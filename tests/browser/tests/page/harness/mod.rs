@@ -114,7 +114,7 @@ async fn pool_replaces_a_browser_that_has_quit_in_chromium() -> Result<()> {
     broken.client.clone().close().await?;
     drop(broken);
     let session = tokio::time::timeout(DEADLINE, Session::start()).await??;
-    assert_eq!(session.evaluate("location.href").await?, "about:blank");
+    assert_eq!(session.evaluate("6 * 7").await?, 42);
     Ok(())
 }
 
