@@ -93,9 +93,7 @@ impl Search {
             _ if view.is_secret => PossibleView::Note(say("possible-secret", &[])),
             State::NotStarted => PossibleView::Note(say("possible-playing", &[])),
             State::Running(_) => PossibleView::Note(say("possible-searching", &[])),
-            State::Failed(reason) => {
-                PossibleView::Note(say("what-if-search-failed", &[("reason", reason.as_ref().into())]))
-            }
+            State::Failed(reason) => PossibleView::Note(reason.to_string()),
             State::Done(found) => {
                 let is_shown = |case: &Case| found.runs.iter().any(|(other, _)| other == case);
                 let actual = match question.case(actual).filter(is_shown) {
