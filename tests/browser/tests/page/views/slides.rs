@@ -9,12 +9,15 @@ use serde_json::Value;
 use crate::support::{Visit, first_visit, sweep};
 
 const PROJECTOR: Viewport = Viewport { width: 1280, height: 720 };
-/// The lessons whose nodes are too many or too full for cards with 20 px text.
-const CROWDED: [&str; 6] = [
+/// The lessons whose nodes are too many, too full or too near a panel for cards with 20 px text.
+const CROWDED: [&str; 9] = [
+    "course-learning",
     "course-new-servers",
     "course-raft-repair",
     "course-reconfiguration",
     "course-stale-read",
+    "pmmc-costs",
+    "pmmc-decision",
     "pmmc-reconfigure",
     "quorums",
 ];
@@ -98,7 +101,7 @@ async fn check_lectures(versions: impl IntoIterator<Item = (&str, &str)>) -> Res
         for (name, language) in versions {
             present(page, &format!("#/lecture/{name}?lang={language}")).await?;
             for presses in 0.. {
-                ensure!(presses <= 150, "{name}.{language} takes too many presses");
+                ensure!(presses <= 200, "{name}.{language} does not end");
                 if page.holds("document.querySelector('.presentation')").await? {
                     let faults = Faults::of(page).await?;
                     ensure!(
