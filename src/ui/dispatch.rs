@@ -88,10 +88,10 @@ impl Dispatch {
         let is_away = self.0.queue.borrow().postponed_address() == Some(url::hash());
         self.0.queue.borrow_mut().cancel_postponed();
         let has_problem = || self.0.shown.borrow().as_ref().is_some_and(|shown| shown.problem.is_some());
-        let had_problem = has_problem();
+        let was_shown = has_problem();
         downloads::dismiss_failures();
         // A search or an export ends by reporting the failure that has just been dismissed.
-        if has_problem() && !had_problem {
+        if has_problem() && !was_shown {
             self.dispatch(ViewChange::Dismiss);
         }
         // A link does nothing while the address is its own.
